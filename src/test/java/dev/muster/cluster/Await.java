@@ -80,7 +80,7 @@ public final class Await {
   }
 
   /** Sleeps briefly, so that a client of a workload does not retry in a busy loop. */
-  static void pause() {
+  public static void pause() {
     try {
       Thread.sleep(RETRY_PAUSE_MILLIS);
     } catch (InterruptedException e) {

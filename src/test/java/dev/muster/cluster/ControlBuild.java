@@ -17,7 +17,7 @@ import javax.tools.ToolProvider;
  * Builds a copy of the packaged server with one class replaced by a deliberately broken version.
  * Tests run it to show that their checker can fail.
  */
-final class ControlBuild {
+public final class ControlBuild {
   private ControlBuild() {}
 
   /**
@@ -26,7 +26,7 @@ final class ControlBuild {
    * @param type the class to replace, such as {@code dev.muster.coordination.sync.FencedStore}. The
    *     replacement is the test resource {@code /control/FencedStore.java.txt}.
    */
-  static Path with(String type, Path directory) throws IOException {
+  public static Path with(String type, Path directory) throws IOException {
     Path original = MusterProcess.jar().getParent();
     Path copy = directory.resolve("control");
     try (Stream<Path> files = Files.walk(original)) {
@@ -67,7 +67,7 @@ final class ControlBuild {
             null,
             List.of(
                     "--release",
-                    "17",
+                    "25",
                     "-proc:none",
                     "-cp",
                     System.getProperty("java.class.path"),

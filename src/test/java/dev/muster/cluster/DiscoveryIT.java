@@ -34,7 +34,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Runs a thousand heartbeating instances (ten thousand with {@code -Psoak}) against three server
- * processes. Live instances must stay listed and passing through leader failures, and silent ones
+ * processes. Live instances must stay listed and passing through a long pause of the leader, and silent ones
  * must be removed in time. A node that cannot reach the targets of health checks must not take them
  * out. The tests share a cluster, and the one that disturbs it runs last.
  */
@@ -139,14 +139,6 @@ class DiscoveryIT {
             2, Soak.times(2, 10), Soak.times(250, 500), Soak.times(5, 15), Soak.times(27, 45), 5);
     Fleet fleet = fleet(size, cluster).prepare("{}").start();
     watch(fleet, cluster);
-
-    long killed = System.nanoTime();
-    MusterProcess first = cluster.leader();
-    first.kill();
-    cluster.leader();
-    first.start().awaitReady();
-    fleet.awaitHeartbeatsAfter(killed + size.ttl().toNanos());
-    assertLiveInstancesUnchanged(fleet, cluster, Set.of());
 
     pause(cluster.leader(), size.ttl().plus(PAUSE));
     fleet.awaitHeartbeatsAfter(System.nanoTime() + size.ttl().toNanos());

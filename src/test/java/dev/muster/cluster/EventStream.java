@@ -13,7 +13,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 
 /** Reads server-sent events as the HTML standard specifies. Not thread-safe, except for closing. */
-final class EventStream implements AutoCloseable {
+public final class EventStream implements AutoCloseable {
   private static final Duration RESPONSE_TIMEOUT = Duration.ofSeconds(8);
   private static final HttpClient HTTP =
       HttpClient.newBuilder()
@@ -30,7 +30,7 @@ final class EventStream implements AutoCloseable {
    *
    * @param id the event's id, or the latest earlier id if it has none
    */
-  record Event(String id, String type, String data) {}
+  public record Event(String id, String type, String data) {}
 
   /** Thrown if the server responds with a status other than 200. */
   static final class StreamRejectedException extends IOException {
@@ -48,7 +48,7 @@ final class EventStream implements AutoCloseable {
    *
    * @param lastEventId the event to resume after, or null
    */
-  EventStream(URI uri, String lastEventId) throws IOException {
+  public EventStream(URI uri, String lastEventId) throws IOException {
     HttpRequest.Builder request =
         MusterClient.request(uri)
             .header("Accept", "text/event-stream")
@@ -73,7 +73,7 @@ final class EventStream implements AutoCloseable {
   }
 
   /** Returns the next event, or null once the server has ended the stream. */
-  Event next() throws IOException {
+  public Event next() throws IOException {
     String type = "message";
     StringBuilder data = new StringBuilder();
     boolean hasFields = false;

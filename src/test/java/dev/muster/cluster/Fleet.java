@@ -104,7 +104,15 @@ public final class Fleet implements AutoCloseable {
       this.id = "i-" + number;
     }
 
-    long revision() {
+    public String id() {
+      return id;
+    }
+
+    public int number() {
+      return number;
+    }
+
+    public long revision() {
       return revision;
     }
 
@@ -148,7 +156,7 @@ public final class Fleet implements AutoCloseable {
     return instances.stream().map(instance -> instance.service).distinct().toList();
   }
 
-  List<FleetInstance> instances() {
+  public List<FleetInstance> instances() {
     return instances;
   }
 
@@ -188,7 +196,7 @@ public final class Fleet implements AutoCloseable {
   /**
    * Waits until every instance has an acknowledged heartbeat that was sent after the given time.
    */
-  void awaitHeartbeatsAfter(long nanos) {
+  public void awaitHeartbeatsAfter(long nanos) {
     Duration within = ACKNOWLEDGED_WITHIN.plusNanos(Math.max(0, nanos - System.nanoTime()));
     Await.until(
         within,
@@ -200,7 +208,7 @@ public final class Fleet implements AutoCloseable {
    * Stops the heartbeats of the matching instances and returns those instances. None of their
    * heartbeats is in flight afterwards.
    */
-  List<FleetInstance> silence(Predicate<FleetInstance> filter) {
+  public List<FleetInstance> silence(Predicate<FleetInstance> filter) {
     agents.forEach(agent -> agent.silence(filter));
     return instances.stream().filter(filter).toList();
   }
@@ -214,7 +222,7 @@ public final class Fleet implements AutoCloseable {
   }
 
   /** Returns the instances for which a heartbeat returned 404. */
-  List<String> lost() {
+  public List<String> lost() {
     return List.copyOf(lost);
   }
 

@@ -13,7 +13,7 @@ import java.util.concurrent.locks.LockSupport;
  * Injects one fault at a time into a three-node cluster under load, and requires it to recover in
  * time.
  */
-final class Nemesis {
+public final class Nemesis {
   /**
    * Exceeds the JGroups failure detector's (FD_ALL3) timeout, so that the others elect a new
    * leader.
@@ -31,17 +31,17 @@ final class Nemesis {
   private static final int EXIT_UNREADABLE = 72;
 
   private final MusterCluster cluster;
-  private final FaultWorkload workload;
+  private final Workload workload;
   private final Random random;
   private final List<String> notes = new ArrayList<>();
 
-  Nemesis(MusterCluster cluster, FaultWorkload workload, long seed) {
+  public Nemesis(MusterCluster cluster, Workload workload, long seed) {
     this.cluster = cluster;
     this.workload = workload;
     this.random = new Random(seed);
   }
 
-  enum Fault {
+  public enum Fault {
     KILL_LEADER,
     KILL_FOLLOWER,
     KILL_ALL,
@@ -53,16 +53,25 @@ final class Nemesis {
     TORN_RECORD,
     FLIPPED_BIT,
     KILL_MAJORITY,
-    PAUSE_MAJORITY
+    PAUSE_MAJORITY;
+
+    public boolean restartsAllNodes() {
+      return this == KILL_ALL || this == KILL_MAJORITY;
+    }
+
+    /** Returns whether a node may come back with an empty data directory. */
+    public boolean mayReplaceDisk() {
+      return this == EMPTY_DATA || this == TORN_RECORD || this == FLIPPED_BIT;
+    }
   }
 
   /** Returns a log of the injected faults. */
-  List<String> notes() {
+  public List<String> notes() {
     return notes;
   }
 
   /** Injects a fault, and returns once all nodes are ready and writes are acknowledged again. */
-  void inject(Fault fault) throws IOException {
+  public void inject(Fault fault) throws IOException {
     notes.add(fault + " begins");
     workload.nextPhase();
     workload.awaitProgress(SOME_WRITES, WRITES_WITHIN);
@@ -83,7 +92,6 @@ final class Nemesis {
     }
     cluster.nodes().forEach(MusterProcess::awaitReady);
     workload.awaitProgress(SOME_WRITES, WRITES_WITHIN);
-    workload.recovered(start);
     notes.add(
         "%s, recovered after %d ms".formatted(fault, (System.nanoTime() - start) / 1_000_000));
   }

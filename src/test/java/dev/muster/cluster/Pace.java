@@ -8,7 +8,7 @@ import java.util.concurrent.atomic.AtomicLong;
  * something else. At full speed they use every core, and a node then takes ten times as long to
  * start. Thread-safe.
  */
-final class Pace {
+public final class Pace {
   /**
    * The operations that still run at full speed after a wait for progress, so that the fault that
    * follows meets the full load. A soak run never slows down.
@@ -34,7 +34,7 @@ final class Pace {
   }
 
   /** Delays a client until the time is over or the test needs the full load. */
-  void rest(long millis) {
+  public void rest(long millis) {
     long endNanos = System.nanoTime() + Duration.ofMillis(millis).toNanos();
     while (acknowledged.get() >= fullSpeedUntil && System.nanoTime() - endNanos < 0) {
       Await.pause();

@@ -138,6 +138,8 @@ class QuorumLossIT {
     cluster.nodes().forEach(MusterProcess::kill);
     node.start().awaitStarted();
     assertServesLastState();
+    String silent = CLIENT.get(node.uri(), "/api/v1/audit").json().path("silentNodes").toString();
+    assertEquals("[\"n2\",\"n3\"]", silent);
   }
 
   @Test

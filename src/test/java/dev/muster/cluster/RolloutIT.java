@@ -3,6 +3,10 @@ package dev.muster.cluster;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.muster.cluster.MusterClient.Response;
 import java.io.IOException;
@@ -16,15 +20,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Checks that a harmful rollout is halted promptly although the leader is killed, and that the
- * delivery status matches the clients' own logs.
+ * Checks what three nodes must agree on in a rollout: its canaries, and a delivery status that
+ * matches the clients' own logs. {@code RobustnessIT} has rollouts under faults.
  */
 @Tag("extended")
 class RolloutIT {
@@ -37,22 +41,21 @@ class RolloutIT {
 
   private final MusterClient client = new MusterClient(Duration.ofSeconds(30));
 
-  @TempDir private Path data;
-  private MusterCluster cluster;
+  private static MusterCluster cluster;
 
-  @BeforeEach
-  void start() throws IOException {
+  @BeforeAll
+  static void start(@TempDir Path data) throws IOException {
     cluster = new MusterCluster(3, data, Path.of("target", "cluster-logs", "RolloutIT")).start();
-    client.put(anyNode(), SHOP, "").expect(201);
+    new MusterClient(TIMEOUT).put(anyNode(), SHOP, "").expect(201);
   }
 
-  @AfterEach
-  void close() {
+  @AfterAll
+  static void close() {
     cluster.close();
   }
 
-  private URI anyNode() {
-    return cluster.nodes().stream().filter(MusterProcess::isAlive).findFirst().orElseThrow().uri();
+  private static URI anyNode() {
+    return cluster.uris().getFirst();
   }
 
   @Test
@@ -73,7 +76,6 @@ class RolloutIT {
           TIMEOUT,
           () -> "a client receives the bad content",
           () -> clients.stream().anyMatch(each -> each.receivedBadContent));
-      cluster.leader().kill();
       Await.until(
           TIMEOUT,
           () -> "the rollout is halted",
@@ -93,7 +95,7 @@ class RolloutIT {
 
     List<RolloutClient> harmed = clients.stream().filter(each -> each.receivedBadContent).toList();
     System.out.printf(
-        "%d of %d clients saw the bad content, for at most %d ms, with the leader killed%n",
+        "%d of %d clients saw the bad content, for at most %d ms%n",
         harmed.size(),
         CLIENTS,
         harmed.stream().mapToLong(each -> each.badContentMillis).max().orElse(0));
@@ -102,6 +104,35 @@ class RolloutIT {
     clients.forEach(each -> logged.put(each.name, each.logged()));
     leaving.forEach(each -> logged.get(each.name).add(0, BEHIND));
     assertEquals(logged, deliveryStatus());
+  }
+
+  @Test
+  void ofManySpringClientsThatStartAtOnceOnAllNodesOneIsTheCanary() throws Exception {
+    String config = "/ns/shop/spring/cart/prod";
+    String rollout = SHOP + "/rollouts/cart.yml";
+    client.put(anyNode(), SHOP + "/configs/cart.yml", "pool: old").expect(201);
+    client.get(anyNode(), config, "Muster-Client", "cart@running").expect(200);
+    client.put(anyNode(), rollout + "?steps=10:1h,100", "pool: new").expect(201);
+    for (URI node : cluster.uris()) {
+      Await.until(
+          TIMEOUT,
+          () -> "the rollout waits for a restart",
+          () -> client.get(node, rollout).json().at("/rollout/waiting").asBoolean());
+    }
+
+    List<Callable<String>> starts = new ArrayList<>();
+    for (int i = 0; i < 9; i++) {
+      URI node = cluster.uris().get(i % 3);
+      String name = "cart@starting-" + i;
+      starts.add(() -> client.get(node, config, "Muster-Client", name).expect(200).text());
+    }
+    ExecutorService threads = Executors.newFixedThreadPool(starts.size());
+    int canaries = 0;
+    for (Future<String> response : threads.invokeAll(starts)) {
+      canaries += response.get().contains("\"new\"") ? 1 : 0;
+    }
+    threads.shutdown();
+    assertEquals(1, canaries);
   }
 
   /** Any node may be the next leader, so each needs the counts that only one has received. */

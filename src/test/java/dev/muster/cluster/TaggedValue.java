@@ -6,12 +6,12 @@ import dev.muster.cluster.MusterClient.Response;
  * Copies an item's value into its content type. Events carry only the content type, so this reveals
  * their value. It also detects reads that mix two writes.
  */
-final class TaggedValue {
+public final class TaggedValue {
   private static final String TYPE = "text/plain;value=";
 
   private TaggedValue() {}
 
-  static String type(String value) {
+  public static String type(String value) {
     return TYPE + value;
   }
 

@@ -14,7 +14,7 @@ import java.util.List;
  * Watches all items of a namespace through server-sent events. Resumes on the next node after a
  * failure. Runs on one thread.
  */
-final class WatchingClient {
+public final class WatchingClient {
   private static final int GONE = 410;
   private static final ObjectMapper JSON = new ObjectMapper();
 
@@ -31,7 +31,7 @@ final class WatchingClient {
   private volatile EventStream open;
   private volatile long endRevision = Long.MAX_VALUE;
 
-  WatchingClient(
+  public WatchingClient(
       String name,
       List<URI> nodes,
       int firstNode,
@@ -52,7 +52,7 @@ final class WatchingClient {
   }
 
   /** Watches until it reaches the end revision. */
-  void run() {
+  public void run() {
     while (lastRevision < endRevision) {
       URI uri = nodes.get(node++ % nodes.size()).resolve(path);
       try (EventStream stream = new EventStream(uri, Long.toString(lastRevision))) {
@@ -88,7 +88,7 @@ final class WatchingClient {
   }
 
   /** Stops the watch once it reaches this revision. */
-  void endAt(long revision) {
+  public void endAt(long revision) {
     endRevision = revision;
     EventStream stream = open;
     if (lastRevision >= revision && stream != null) {
@@ -100,7 +100,7 @@ final class WatchingClient {
    * Returns the received events, in one entry per restart of the watch. Call it after the thread
    * has ended.
    */
-  List<WatchHistory> watched() {
+  public List<WatchHistory> watched() {
     List<WatchHistory> all = new ArrayList<>(ended);
     all.add(new WatchHistory(name, "", after, lastRevision, seen));
     return all;

@@ -22,7 +22,7 @@ import java.util.concurrent.locks.LockSupport;
  * while faults are injected. The clients are spread over the nodes and record everything that they
  * observe.
  */
-final class Workload implements FaultWorkload {
+public final class Workload {
   static final String NAMESPACE = "cluster-it";
   static final String COUNTER = "counter";
   static final List<String> POLLED = List.of("polled-0", "polled-1");
@@ -56,13 +56,22 @@ final class Workload implements FaultWorkload {
   private volatile boolean finished;
   private volatile boolean throttled;
 
-  Workload(List<URI> nodes, long seed) {
+  public Workload(List<URI> nodes, long seed) {
     this.nodes = nodes;
     this.random = new Random(seed);
   }
 
+  /** Returns the pace of the clients, which other workloads can follow. */
+  public Pace pace() {
+    return pace;
+  }
+
+  public History history() {
+    return history;
+  }
+
   /** Creates the namespace and the permanent keys, then starts the clients. */
-  void start() throws Exception {
+  public void start() throws Exception {
     URI first = nodes.get(0);
     long created =
         client
@@ -101,13 +110,12 @@ final class Workload implements FaultWorkload {
    * Switches to new keys, so that operations with unknown outcomes do not slow the check of later
    * phases.
    */
-  @Override
-  public void nextPhase() {
+  void nextPhase() {
     phase.incrementAndGet();
   }
 
-  @Override
-  public void throttleDuring(Runnable action) {
+  /** Runs an action, during which the clients slow down to leave it CPU time. */
+  void throttleDuring(Runnable action) {
     throttled = true;
     try {
       action.run();
@@ -116,8 +124,8 @@ final class Workload implements FaultWorkload {
     }
   }
 
-  @Override
-  public void awaitProgress(int writes, Duration within) {
+  /** Waits until this many more writes are acknowledged. */
+  void awaitProgress(int writes, Duration within) {
     pace.awaitProgress(writes, within);
   }
 
@@ -125,7 +133,7 @@ final class Workload implements FaultWorkload {
    * Stops the clients, writes a final value to each polled key, and waits until all pollers and
    * watchers have received it. Returns the last revision.
    */
-  long finish() throws InterruptedException {
+  public long finish() throws InterruptedException {
     working = false;
     for (Thread worker : workers) {
       worker.join();
@@ -150,6 +158,14 @@ final class Workload implements FaultWorkload {
       }
     }
     return last;
+  }
+
+  /** Lets the clients end without waiting for them, as after a failure. */
+  public void abandon() {
+    working = false;
+    finished = true;
+    pollers.forEach(poller -> poller.endAt(0));
+    watchers.forEach(watcher -> watcher.endAt(0));
   }
 
   private long writeUntilAcknowledged(RecordedClient client, String key) {

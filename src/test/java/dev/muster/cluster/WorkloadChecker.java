@@ -21,12 +21,12 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /** Checks the observations of a finished {@link Workload} against the server's guarantees. */
-final class WorkloadChecker {
+public final class WorkloadChecker {
   private final Workload workload;
   private final List<Operation> operations;
   private final Timeline timeline;
 
-  WorkloadChecker(Workload workload) {
+  public WorkloadChecker(Workload workload) {
     this.workload = workload;
     this.operations = workload.history.operations();
     List<WatchHistory> watchers =
@@ -39,7 +39,7 @@ final class WorkloadChecker {
    *
    * @param last the workload's last revision
    */
-  List<String> violations(List<URI> nodes, long last) throws IOException {
+  public List<String> violations(List<URI> nodes, long last) throws IOException {
     List<String> violations = new ArrayList<>(workload.anomalies);
     violations.addAll(timeline.violations());
     workload.pollers.forEach(poller ->

@@ -60,15 +60,14 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Runs the official ZooKeeper client and Curator against three server processes while nodes are
- * killed.
+ * Runs the official ZooKeeper client and Curator against three server processes, with the faults
+ * that need a certain moment or node. {@code RobustnessIT} has the others.
  */
 @Tag("extended")
 class ZooKeeperIT {
   private static final Duration TIMEOUT = Duration.ofSeconds(60);
   private static final int TIMEOUT_MILLIS = 30_000;
   private static final int WRITES = 10_000;
-  private static final int TURNS = 20;
   private static final byte[] EMPTY = {};
   private static final String JAAS =
       """
@@ -211,25 +210,6 @@ class ZooKeeperIT {
   }
 
   @Test
-  void aSessionOutlivesARestartOfAllNodes() throws Exception {
-    try (ZooKeeperClient survivor =
-        new ZooKeeperClient(new ZooKeeperRoute(cluster, cluster.nodes().get(0)), TIMEOUT_MILLIS)) {
-      ZooKeeper client = survivor.client();
-      long session = client.getSessionId();
-      client.create("/outlives", text("it"), Ids.OPEN_ACL_UNSAFE, CreateMode.EPHEMERAL);
-      client.getData("/outlives", true, null);
-      cluster.nodes().forEach(MusterProcess::kill);
-      survivor.awaitDisconnected();
-      cluster.start();
-      survivor.awaitConnected();
-      assertEquals(session, client.getSessionId());
-      assertEquals(session, client.exists("/outlives", false).getEphemeralOwner());
-      client.setData("/outlives", text("more"), 0);
-      survivor.awaitEvent(EventType.NodeDataChanged, "/outlives");
-    }
-  }
-
-  @Test
   void deletesEphemeralNodesOnlyAfterSessionTimeout() throws Exception {
     String path = "/abandoned";
     int timeoutMillis = 10_000;
@@ -299,126 +279,6 @@ class ZooKeeperIT {
         reader.awaitEvent(EventType.NodeDataChanged, "/read");
       }
     }
-  }
-
-  // ---- Curator
-
-  @Test
-  void mutexStaysExclusiveDuringLeaderKill() throws Exception {
-    AtomicInteger turns = new AtomicInteger();
-    List<CompletableFuture<Void>> contenders = new ArrayList<>();
-    for (MusterProcess node : cluster.nodes()) {
-      contenders.add(CompletableFuture.runAsync(() -> contend(node, turns)));
-    }
-    Await.until(TIMEOUT, () -> "some turns", () -> turns.get() > TURNS / 2);
-    cluster.leader().kill();
-    for (CompletableFuture<Void> contender : contenders) {
-      contender.get(TIMEOUT.toSeconds(), TimeUnit.SECONDS);
-    }
-    assertEquals(TURNS * contenders.size(), turns.get());
-  }
-
-  private static void contend(MusterProcess node, AtomicInteger turns) {
-    try (CuratorFramework client = curator(node)) {
-      InterProcessMutex mutex = new InterProcessMutex(client, "/mutex/lock");
-      for (int i = 0; i < TURNS; i++) {
-        mutex.acquire();
-        // Fails if another client holds the mutex too.
-        client.create().idempotent().forPath("/mutex/holder", text(node.name() + i));
-        client.delete().idempotent().forPath("/mutex/holder");
-        turns.incrementAndGet();
-        mutex.release();
-      }
-    } catch (Exception failed) {
-      throw new AssertionError(failed);
-    }
-  }
-
-  @Test
-  void curatorRecipesSurviveLeaderKill() throws Exception {
-    MusterProcess killed = cluster.leader();
-    try (CuratorFramework onKilledNode = curator(killed);
-        CuratorFramework onSurvivor = curator(otherThan(killed));
-        LeaderLatch second = new LeaderLatch(onSurvivor, "/latch", "second");
-        PersistentNode node =
-            new PersistentNode(
-                onKilledNode, CreateMode.EPHEMERAL, false, "/cached/node", text("here"));
-        CuratorCache cache = CuratorCache.build(onKilledNode, "/cached")) {
-      LeaderLatch first = new LeaderLatch(onKilledNode, "/latch", "first");
-      first.start();
-      Await.until(TIMEOUT, () -> "the first latch has leadership", first::hasLeadership);
-      second.start();
-      cache.start();
-      node.start();
-      assertTrue(node.waitForInitialCreate(TIMEOUT.toSeconds(), TimeUnit.SECONDS));
-      Await.until(TIMEOUT, () -> "the node is cached", () -> cache.get("/cached/node").isPresent());
-      Await.until(
-          TIMEOUT,
-          () -> "the latch has two participants",
-          () -> first.getParticipants().size() == 2);
-
-      killed.kill();
-      Await.until(
-          TIMEOUT,
-          () -> "exactly one latch has leadership",
-          () -> first.hasLeadership() != second.hasLeadership());
-      first.close();
-      Await.until(TIMEOUT, () -> "the second latch has leadership", second::hasLeadership);
-      onSurvivor.delete().idempotent().forPath("/cached/node");
-      Await.until(
-          TIMEOUT,
-          () -> "the node is recreated",
-          () -> onSurvivor.checkExists().forPath("/cached/node") != null);
-      onSurvivor.create().idempotent().forPath("/cached/more", text("news"));
-      Await.until(
-          TIMEOUT,
-          () -> "the cache is updated",
-          () ->
-              cache.get("/cached/more").stream()
-                  .anyMatch(more -> Arrays.equals(text("news"), more.getData())));
-    }
-  }
-
-  @Test
-  void curatorDiscoverySurvivesLeaderKill() throws Exception {
-    ServiceInstance<Void> instance =
-        ServiceInstance.<Void>builder().name("payment").address("10.0.0.1").port(8080).build();
-    try (CuratorFramework provider = curator(cluster.nodes().get(0));
-        CuratorFramework consumer = curator(cluster.nodes().get(1));
-        ServiceDiscovery<Void> registered = discovery(provider);
-        ServiceDiscovery<Void> seen = discovery(consumer)) {
-      registered.start();
-      seen.start();
-      registered.registerService(instance);
-      Await.until(
-          TIMEOUT,
-          () -> "the instance is listed",
-          () -> List.of(instance).equals(List.copyOf(seen.queryForInstances("payment"))));
-      cluster.leader().kill();
-      AsyncStage<String> created =
-          AsyncCuratorFramework.wrap(consumer)
-              .create()
-              .withOptions(Set.of(CreateOption.setDataIfExists)) // The request may be retried.
-              .forPath("/async");
-      assertEquals(
-          "/async", created.toCompletableFuture().get(TIMEOUT.toSeconds(), TimeUnit.SECONDS));
-      Await.until(
-          TIMEOUT, // The provider may have to register again.
-          () -> "the instance is still listed",
-          () -> List.of(instance).equals(List.copyOf(seen.queryForInstances("payment"))));
-      registered.unregisterService(instance);
-      Await.until(
-          TIMEOUT,
-          () -> "the instance is removed",
-          () -> seen.queryForInstances("payment").isEmpty());
-    }
-  }
-
-  private static ServiceDiscovery<Void> discovery(CuratorFramework client) {
-    return ServiceDiscoveryBuilder.builder(Void.class)
-        .client(client)
-        .basePath("/discovery")
-        .build();
   }
 
   @Test

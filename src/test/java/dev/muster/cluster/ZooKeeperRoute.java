@@ -10,7 +10,7 @@ import java.util.concurrent.TimeUnit;
 import org.apache.zookeeper.client.HostProvider;
 
 /** Gives a ZooKeeper client the nodes in a fixed order, and can block it from reconnecting. */
-final class ZooKeeperRoute implements HostProvider {
+public final class ZooKeeperRoute implements HostProvider {
   private static final long HELD_SECONDS_MAX = 60;
 
   private final List<InetSocketAddress> nodes = new ArrayList<>();
@@ -18,7 +18,7 @@ final class ZooKeeperRoute implements HostProvider {
   private int tried;
 
   /** Lists all nodes, starting with the given one. */
-  ZooKeeperRoute(MusterCluster cluster, MusterProcess first) {
+  public ZooKeeperRoute(MusterCluster cluster, MusterProcess first) {
     add(first);
     cluster.nodes().stream().filter(node -> node != first).forEach(this::add);
   }

@@ -25,6 +25,7 @@ import dev.muster.store.replicated.write.Precondition;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Collections;
 import java.util.Deque;
 import java.util.List;
 import java.util.Map;
@@ -138,15 +139,17 @@ class DispatcherTest {
   }
 
   @Test
-  void newLeaderRepeatsAnUncommittedAttempt() {
-    emit("1");
+  void newLeaderRepeatsAnUncommittedAttemptAndThenDeliversTheQueue() {
+    emit("1", "2", "3");
     dispatcher.tick(0);
     Dispatcher successor = newLeader();
     Delivery late = respond(200);
-    assertEquals(List.of(Status.PENDING), statuses(), "the old leader is fenced");
+    assertEquals(Collections.nCopies(3, Status.PENDING), statuses(), "the old leader is fenced");
     successor.tick(0);
-    assertEquals(late.id(), respond(200).id());
-    assertEquals(List.of(Status.DELIVERED), statuses());
+    assertEquals(late, respond(200), "the same ID and body");
+    assertEquals("2", respond(200).summary());
+    assertEquals("3", respond(200).summary());
+    assertEquals(Collections.nCopies(3, Status.DELIVERED), statuses());
   }
 
   @Test

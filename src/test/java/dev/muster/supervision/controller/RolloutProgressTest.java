@@ -356,6 +356,24 @@ class RolloutProgressTest {
     assertEquals(25, percent(), "the step is applied once");
   }
 
+  /** The leader is replaced between the failure's report and its own next tick. */
+  @Test
+  void nextLeaderHaltsOnceAndTakesNoStep() {
+    startRollout("5:10m,25:1h,100", 0);
+    deliveries.recordReport("n", "x", "a", rollout().revision(), "no port").join();
+    RolloutProgress successor = progress();
+    becomeLeader(successor);
+    for (int i = 0; i < 2; i++) {
+      advanceTime(10 * MINUTE);
+      successor.tick(termMillis);
+      outbox.tick(termMillis);
+    }
+    assertTrue(rollout().isHalted());
+    assertEquals(5, percent());
+    assertEquals(
+        List.of("rollout.halt"), auditEvents.stream().map(event -> event.split(" ", -1)[0]).toList());
+  }
+
   /** Simulates a leader that crashes between a step and writing its audit event. */
   @Test
   void nextLeaderAuditsStepsOfItsPredecessor() {

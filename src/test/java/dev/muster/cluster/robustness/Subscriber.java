@@ -1,4 +1,4 @@
-package dev.muster.cluster;
+package dev.muster.cluster.robustness;
 
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
@@ -14,7 +14,7 @@ import java.util.concurrent.ConcurrentHashMap;
 
 /**
  * A client that watches items and resumes on another node after a failure. It has no thread of its
- * own and runs on the event loop of its {@link Delivery}.
+ * own and runs on the event loop of its {@link DeliveryWorkload}.
  */
 abstract class Subscriber {
   static final int WAIT_SECONDS = 4;
@@ -163,7 +163,6 @@ abstract class Subscriber {
     }
     itemRevisions.put(item, Math.max(before, revision));
     sequences.put(item, Math.max(sequenceBefore, sequence));
-    shared.recorder.recordDelivered(content);
   }
 
   final void next() {

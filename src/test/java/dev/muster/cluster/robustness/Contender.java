@@ -1,5 +1,7 @@
-package dev.muster.cluster;
+package dev.muster.cluster.robustness;
 
+import dev.muster.cluster.Await;
+import dev.muster.cluster.TaggedValue;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.muster.cluster.MusterClient.Response;
 import dev.muster.cluster.history.History;
@@ -51,9 +53,9 @@ final class Contender implements Runnable {
 
   /** The resources to claim. */
   private record Target(String collection, List<String> names, String body) {
-    String path(RenewedSession renewedSession) {
+    String path(String base, RenewedSession renewedSession) {
       String claims = collection.equals("elections") ? "/candidates/" : "/claims/";
-      return Contention.BASE
+      return base
           + collection
           + "/"
           + String.join(",", names)
@@ -158,7 +160,6 @@ final class Contender implements Runnable {
         contention.acquisitions.add(
             new ContentionChecker.Acquisition(
                 resource, renewedSession.id, token, requestedNanos, grantedNanos)));
-    contention.pace.countAcknowledged();
     int writes = 1 + random.nextInt(3);
     for (int i = 0; i < writes; i++) {
       tokens.forEach(this::write);
@@ -180,7 +181,7 @@ final class Contender implements Runnable {
         Response response =
             contention.client.put(
                 uri(),
-                target.path(renewedSession),
+                target.path(contention.base, renewedSession),
                 target.body,
                 "Content-Type",
                 "application/json",
@@ -199,13 +200,13 @@ final class Contender implements Runnable {
           }
           case 409 -> {
             if (!response.code().equals("not-acquired")) {
-              reportUnexpected(target.path(renewedSession), response);
+              reportUnexpected(target.path(contention.base, renewedSession), response);
             }
             return null;
           }
           case 503 -> switchNode();
           default -> {
-            reportUnexpected(target.path(renewedSession), response);
+            reportUnexpected(target.path(contention.base, renewedSession), response);
             return null;
           }
         }
@@ -235,7 +236,7 @@ final class Contender implements Runnable {
       try {
         Response response =
             contention.client.delete(
-                uri(), target.path(renewedSession), SECRET, renewedSession.secret);
+                uri(), target.path(contention.base, renewedSession), SECRET, renewedSession.secret);
         if (response.status() == 404) {
           renewedSession.stopHeartbeats();
           renewedSession = null;
@@ -280,7 +281,7 @@ final class Contender implements Runnable {
       Response response =
           contention.client.put(
               uri(),
-              Contention.BASE + "configs/" + item,
+              contention.base + "configs/" + item,
               value,
               "Content-Type",
               TaggedValue.type(value),

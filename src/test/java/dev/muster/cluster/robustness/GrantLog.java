@@ -1,8 +1,10 @@
-package dev.muster.cluster;
+package dev.muster.cluster.robustness;
 
+import dev.muster.cluster.Await;
+import dev.muster.cluster.EventStream;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import dev.muster.cluster.ContentionChecker.ResourceEvent;
+import dev.muster.cluster.robustness.ContentionChecker.ResourceEvent;
 import java.io.IOException;
 import java.net.URI;
 import java.util.ArrayList;
@@ -16,6 +18,7 @@ final class GrantLog implements AutoCloseable {
   private static final ObjectMapper JSON = new ObjectMapper();
 
   private final List<URI> nodes;
+  private final String base;
   private final String resource;
   private final List<ResourceEvent> events = new ArrayList<>();
   private int node;
@@ -23,9 +26,10 @@ final class GrantLog implements AutoCloseable {
   private volatile EventStream open;
   private volatile long endRevision = Long.MAX_VALUE;
 
-  GrantLog(List<URI> nodes, int firstNode, String resource, long after) {
+  GrantLog(List<URI> nodes, int firstNode, String base, String resource, long after) {
     this.nodes = nodes;
     this.node = firstNode;
+    this.base = base;
     this.resource = resource;
     this.lastRevision = after;
   }
@@ -46,7 +50,7 @@ final class GrantLog implements AutoCloseable {
 
   void run() {
     while (lastRevision < endRevision) {
-      URI uri = nodes.get(node++ % nodes.size()).resolve(Contention.BASE + resource);
+      URI uri = nodes.get(node++ % nodes.size()).resolve(base + resource);
       try (EventStream stream = new EventStream(uri, Long.toString(lastRevision))) {
         open = stream;
         listen(stream);

@@ -1,4 +1,4 @@
-package dev.muster.cluster;
+package dev.muster.cluster.robustness;
 
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpClientResponse;

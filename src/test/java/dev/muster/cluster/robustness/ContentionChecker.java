@@ -1,4 +1,4 @@
-package dev.muster.cluster;
+package dev.muster.cluster.robustness;
 
 import dev.muster.cluster.history.ObservedValue;
 import dev.muster.cluster.history.WatchHistory;

@@ -1,4 +1,4 @@
-package dev.muster.cluster;
+package dev.muster.cluster.robustness;
 
 import java.util.Collection;
 import java.util.List;

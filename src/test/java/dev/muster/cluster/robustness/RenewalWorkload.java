@@ -1,5 +1,9 @@
-package dev.muster.cluster;
+package dev.muster.cluster.robustness;
 
+import dev.muster.cluster.Await;
+import dev.muster.cluster.MusterClient;
+import dev.muster.cluster.Soak;
+import dev.muster.cluster.Nemesis.Fault;
 import dev.muster.cluster.MusterClient.Response;
 import dev.muster.cluster.history.RenewalChecker;
 import java.io.IOException;
@@ -14,9 +18,9 @@ import java.util.concurrent.TimeUnit;
 
 /**
  * Renews leases just as they expire, on random nodes, to check that an acknowledged renewal always
- * extends the lease.
+ * extends the lease. {@link BrokenServerIT} has the control.
  */
-final class LateRenewals implements AutoCloseable {
+final class RenewalWorkload implements CheckedWorkload {
   private static final int TTL_MILLIS = 2_000;
 
   /** The leader closes a session up to about this long after its TTL. */
@@ -24,10 +28,11 @@ final class LateRenewals implements AutoCloseable {
 
   private static final int POLL_MILLIS = 400;
   private static final int CLIENTS = 12;
+  private static final int RENEWALS_CHECKED = 20;
   private static final String NAMESPACE = "/api/v1/namespaces/renewals";
   private static final String SERVICE = NAMESPACE + "/services/late";
 
-  final RenewalChecker checker = new RenewalChecker(Duration.ofMillis(TTL_MILLIS));
+  private final RenewalChecker checker = new RenewalChecker(Duration.ofMillis(TTL_MILLIS));
   private final MusterClient http = new MusterClient(Duration.ofSeconds(5));
   private final ExecutorService threads = Executors.newFixedThreadPool(CLIENTS);
   private final List<URI> nodes;
@@ -38,14 +43,18 @@ final class LateRenewals implements AutoCloseable {
     REGISTRATION
   }
 
-  LateRenewals(List<URI> nodes, long seed) throws IOException {
+  RenewalWorkload(List<URI> nodes) {
     this.nodes = nodes;
+  }
+
+  @Override
+  public void start() throws IOException {
     http.put(nodes.get(0), NAMESPACE, null).expect(200, 201);
     // Mass-failure protection would delay the removals.
     http.putJson(nodes.get(0), SERVICE, Map.of("protectionThreshold", 1)).expect(200, 201);
     for (int client = 0; client < CLIENTS; client++) {
       RenewalType type = RenewalType.values()[client % RenewalType.values().length];
-      Random random = new Random(seed * CLIENTS + client);
+      Random random = new Random(Soak.SEED * CLIENTS + client);
       threads.execute(() -> run(type, random));
     }
   }
@@ -106,12 +115,38 @@ final class LateRenewals implements AutoCloseable {
     return nodes.get(random.nextInt(nodes.size()));
   }
 
-  void stop() {
-    threads.shutdownNow();
+  @Override
+  public void afterFault(Fault fault) {
+    awaitChecked(checker.checkedLeaseCount() + 1);
+  }
+
+  @Override
+  public void finish() {
+    awaitChecked(RENEWALS_CHECKED);
+    close();
+  }
+
+  private void awaitChecked(long count) {
+    Await.until(count + " renewed leases have expired", () -> checker.checkedLeaseCount() >= count);
+  }
+
+  @Override
+  public List<String> violations() {
+    return checker.violations();
+  }
+
+  @Override
+  public boolean breakGuarantee() {
+    return false;
   }
 
   @Override
   public void close() {
-    stop();
+    threads.shutdownNow();
+  }
+
+  @Override
+  public String toString() {
+    return "RenewalWorkload after " + checker.checkedLeaseCount() + " leases";
   }
 }

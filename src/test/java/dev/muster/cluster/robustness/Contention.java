@@ -1,5 +1,12 @@
-package dev.muster.cluster;
+package dev.muster.cluster.robustness;
 
+import dev.muster.cluster.Await;
+import dev.muster.cluster.MusterClient;
+import dev.muster.cluster.Pace;
+import dev.muster.cluster.Soak;
+import dev.muster.cluster.TaggedValue;
+import dev.muster.cluster.WatchingClient;
+import dev.muster.cluster.history.Linearizability;
 import dev.muster.cluster.MusterClient.Response;
 import dev.muster.cluster.history.History;
 import java.io.IOException;
@@ -19,12 +26,11 @@ import java.util.concurrent.ScheduledExecutorService;
  * A workload of {@link Contender}s that compete for locks, elections and semaphores, with watches
  * that record every grant and write.
  */
-final class Contention implements FaultWorkload, AutoCloseable {
-  static final String NAMESPACE = "contention";
-  static final String BASE = "/api/v1/namespaces/" + NAMESPACE + "/";
+final class Contention implements AutoCloseable {
   static final int READ_LOCK_PERMITS = 1;
   static final int WRITE_LOCK_PERMITS = Integer.MAX_VALUE;
 
+  private static final int CONTENDERS = Soak.times(12, 50);
   private static final int LOCKS = 5;
   private static final int ELECTIONS = 3;
   private static final int SEMAPHORES = 2;
@@ -33,7 +39,9 @@ final class Contention implements FaultWorkload, AutoCloseable {
   private static final Duration STOP_TIMEOUT = Duration.ofSeconds(90);
   private static final int LOCK_DELAY_SECONDS = 1;
 
-  final Pace pace = new Pace();
+  final String namespace;
+  final String base;
+  final Pace pace;
   final History history = new History();
   final Queue<ContentionChecker.Acquisition> acquisitions = new ConcurrentLinkedQueue<>();
   final Queue<ContentionChecker.Crash> crashes = new ConcurrentLinkedQueue<>();
@@ -51,10 +59,13 @@ final class Contention implements FaultWorkload, AutoCloseable {
   private volatile boolean working = true;
 
   /** Creates the namespace and its resources, and starts the watches. */
-  Contention(List<URI> nodes) throws IOException {
+  Contention(List<URI> nodes, String namespace, Pace pace) throws IOException {
     this.nodes = nodes;
+    this.namespace = namespace;
+    this.base = "/api/v1/namespaces/" + namespace + "/";
+    this.pace = pace;
     URI first = nodes.get(0);
-    client.put(first, "/api/v1/namespaces/" + NAMESPACE, null).expect(200, 201);
+    client.put(first, "/api/v1/namespaces/" + namespace, null).expect(200, 201);
     for (int i = 0; i < LOCKS; i++) {
       capacities.put("locks/lock-" + i, WRITE_LOCK_PERMITS);
     }
@@ -64,20 +75,20 @@ final class Contention implements FaultWorkload, AutoCloseable {
     for (int i = 0; i < SEMAPHORES; i++) {
       String semaphore = "semaphores/semaphore-" + i;
       capacities.put(semaphore, PERMITS);
-      client.putJson(first, BASE + semaphore, Map.of("permits", PERMITS)).expect(200);
+      client.putJson(first, base + semaphore, Map.of("permits", PERMITS)).expect(200);
     }
     // One lock has a lock delay, which applies when its holder's session expires.
     Response last =
         client
-            .putJson(first, BASE + "locks/lock-0", Map.of("lockDelaySeconds", LOCK_DELAY_SECONDS))
+            .putJson(first, base + "locks/lock-0", Map.of("lockDelaySeconds", LOCK_DELAY_SECONDS))
             .expect(200);
     int node = 0;
     for (String resource : capacities.keySet()) {
-      GrantLog log = new GrantLog(nodes, node++, resource, last.revision());
+      GrantLog log = new GrantLog(nodes, node++, base, resource, last.revision());
       logs.add(log);
       listen(resource, log::run);
     }
-    writes = new WatchingClient("writes", nodes, 0, NAMESPACE, last.revision(), client);
+    writes = new WatchingClient("writes", nodes, 0, namespace, last.revision(), client);
     listen("writes", writes::run);
   }
 
@@ -89,9 +100,9 @@ final class Contention implements FaultWorkload, AutoCloseable {
   }
 
   /** Starts the contenders. */
-  void start(int count, long seed) {
-    Random random = new Random(seed);
-    for (int i = 0; i < count; i++) {
+  void start() {
+    Random random = new Random(Soak.SEED);
+    for (int i = 0; i < CONTENDERS; i++) {
       Contender contender = new Contender("c" + i, this, i, random.nextLong());
       Thread thread = new Thread(contender, "contender-" + i);
       thread.setDaemon(true);
@@ -108,17 +119,14 @@ final class Contention implements FaultWorkload, AutoCloseable {
     return capacities.keySet().stream().filter(name -> name.startsWith(kind)).toList();
   }
 
-  @Override
-  public void nextPhase() {}
-
-  @Override
-  public void recovered(long faultStartNanos) {
+  /** Records that the cluster has just recovered from a fault. */
+  void recordOutageSince(long faultStartNanos) {
     outages.add(new ContentionChecker.FaultWindow(faultStartNanos, System.nanoTime()));
   }
 
-  @Override
-  public void awaitProgress(int more, Duration within) {
-    pace.awaitProgress(more, within);
+  void awaitGrants(int more) {
+    int target = acquisitions.size() + more;
+    Await.until(more + " more grants", () -> acquisitions.size() >= target);
   }
 
   /** Stops the contenders and waits until the watches have received the last event. */
@@ -131,6 +139,13 @@ final class Contention implements FaultWorkload, AutoCloseable {
       }
     }
     heartbeats.shutdownNow();
+    for (ContentionChecker.Crash crash : crashes) {
+      String session = "/api/v1/sessions/" + crash.session();
+      Await.until(
+          STOP_TIMEOUT,
+          () -> crash + " expires",
+          () -> client.get(nodes.get(0), session).status() == 404);
+    }
     long revision = 0;
     for (GrantLog log : logs) {
       // A settings change serves as the last event of this resource.
@@ -138,7 +153,7 @@ final class Contention implements FaultWorkload, AutoCloseable {
           client
               .putJson(
                   nodes.get(0),
-                  BASE + log.resource(),
+                  base + log.resource(),
                   log.resource().startsWith("semaphores")
                       ? Map.of("permits", PERMITS, "lockDelaySeconds", 9)
                       : Map.of("lockDelaySeconds", 9))
@@ -148,7 +163,7 @@ final class Contention implements FaultWorkload, AutoCloseable {
     }
     Response last =
         client
-            .put(nodes.get(0), BASE + "configs/end", "end", "Content-Type", TaggedValue.type("end"))
+            .put(nodes.get(0), base + "configs/end", "end", "Content-Type", TaggedValue.type("end"))
             .expect(201);
     writes.endAt(Math.max(revision, last.modifiedRevision()));
     for (Thread listener : listeners) {
@@ -168,7 +183,7 @@ final class Contention implements FaultWorkload, AutoCloseable {
     violations.addAll(
         checker.checkCrashes(List.copyOf(crashes), Duration.ofSeconds(Contender.TTL_SECONDS)));
     violations.addAll(checker.checkWrites(writes.watched()));
-    violations.addAll(dev.muster.cluster.history.Linearizability.violations(history.operations()));
+    violations.addAll(Linearizability.violations(history.operations()));
     return violations;
   }
 

@@ -1,8 +1,12 @@
-package dev.muster.cluster;
+package dev.muster.cluster.robustness;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.muster.cluster.Await;
+import dev.muster.cluster.Soak;
+import dev.muster.cluster.MusterClient.Response;
+import java.util.concurrent.FutureTask;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.muster.gitsource.git.GitDaemon;
 import dev.muster.gitsource.git.TestRepository;
@@ -31,18 +35,14 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Pushes random commits and reverts to a source with a canary and a strict order, and promotes,
- * halts, aborts and rolls them back while leaders are killed. No client may ever see a state that
- * was not a commit.
+ * halts, aborts and rolls them back. No client may ever see a state that was not a commit.
  */
-@Tag("extended")
-class WholeCommitsIT {
-  private static final Duration TIMEOUT = Duration.ofSeconds(60);
-  private static final String API = "/api/v1/namespaces/default";
+final class CommitWorkload extends RoundWorkload {
+  private static final String API = "/api/v1/namespaces/commits";
   private static final List<String> APPS = List.of("cart", "pay");
   private static final List<String> FILES =
       List.of("application", "application-prod", "cart", "cart-prod", "pay", "pay-prod", "unread");
-  private static final int ROUNDS = Soak.times(30, 200);
-  private static final int ROUNDS_PER_KILL = 10;
+  private static final int DISTINCT_STATES = 15;
 
   private enum Ending {
     PROMOTE,
@@ -53,75 +53,43 @@ class WholeCommitsIT {
     NONE
   }
 
-  @TempDir Path root;
-
-  private final MusterClient client = new MusterClient(Duration.ofSeconds(20));
   private final CommitChecker checker = new CommitChecker();
   private final Random random = new Random(Soak.SEED);
   private final Set<Ending> endings = EnumSet.noneOf(Ending.class);
   private final List<Map<String, String>> commits = new ArrayList<>(List.of(Map.of()));
-  private MusterCluster cluster;
-  private TestRepository repository;
-  private volatile boolean isOver;
+  private final FutureTask<Void> reader = new FutureTask<>(this::readUntilClosed, null);
+  private final TestRepository repository;
+  private final Path root;
+  private GitDaemon daemon;
 
-  @Test
-  void clientsSeeOnlyCommits() throws Exception {
-    repository = new TestRepository(root, "config");
-    try (var daemon = new GitDaemon(root);
-        var nodes =
-            new MusterCluster(
-                3, root.resolve("data"), Path.of("target", "cluster-logs", "WholeCommitsIT"))) {
-      cluster = nodes;
-      cluster.nodes().forEach(node -> node.set("muster.outbound.allow", "127.0.0.1/32"));
-      cluster.start();
-      follow(daemon.url("config"));
-      var readers =
-          CompletableFuture.runAsync(this::readUntilOver, task -> new Thread(task).start());
-      try {
-        for (int round = 1; round <= ROUNDS; round++) {
-          play(round);
-        }
-      } finally {
-        isOver = true;
-        readers.join();
-      }
-      assertEquals(List.of(), checker.violations());
-      assertEquals(EnumSet.allOf(Ending.class), endings);
-      assertTrue(checker.distinctStates() > ROUNDS / 2, checker.distinctStates() + " states");
-      assertCheckerFindsHalfACommit();
-    }
+  CommitWorkload(ClusterClient client, Path root) {
+    super(client);
+    this.root = root;
+    this.repository = new TestRepository(root, "config");
   }
 
-  /** The negative control publishes one file of a commit that changes two. */
-  private void assertCheckerFindsHalfACommit() {
-    end(Ending.ABORT, false);
-    send("DELETE", "/source", null);
-    String half = CommitChecker.content("cart", ROUNDS + 1);
-    commit(Map.of("cart", half, "application", CommitChecker.content("application", ROUNDS + 1)));
-    send("PUT", "/configs/cart.yml", half).expect(200, 201);
-    Await.until(
-        "the checker finds the mix",
-        () -> {
-          read();
-          return !checker.violations().isEmpty();
-        });
-  }
-
-  private void follow(String url) throws IOException {
+  @Override
+  void prepare() throws IOException {
+    daemon = new GitDaemon(root);
     commit(
         FILES.stream()
             .collect(Collectors.toMap(file -> file, file -> CommitChecker.content(file, 0))));
-    client.put(cluster.leader().uri(), API, null).expect(200, 201);
-    var settings =
-        new HashMap<String, Object>(
-            Map.of("url", url, "intervalSeconds", 86_400, "overtaking", false));
-    client.putJson(cluster.leader().uri(), API + "/source", settings).expect(201);
-    send("POST", "/source/sync", null).expect(200);
-    settings.put("rollout", Map.of("steps", "50:1h,100"));
-    client.putJson(cluster.leader().uri(), API + "/source", settings).expect(200);
+    client.send("PUT", API, null).expect(201);
+    follow("").expect(201);
+    sync(false).expect(200);
+    follow(", \"rollout\": {\"steps\": \"50:1h,100\"}").expect(200);
+    Thread.ofPlatform().daemon().name("commit-reader").start(reader);
   }
 
-  private void play(int round) {
+  private Response follow(String extraFields) {
+    String settings =
+        "{\"url\": \"%s\", \"intervalSeconds\": 86400, \"overtaking\": false%s}"
+            .formatted(daemon.url("config"), extraFields);
+    return client.send("PUT", API + "/source", settings, ClusterClient.JSON);
+  }
+
+  @Override
+  void play(int round) {
     Map<String, String> files = new HashMap<>(commits.get(commits.size() - 1));
     if (round > 1 && random.nextInt(5) == 0) {
       files = commits.get(commits.size() - 2);
@@ -135,15 +103,9 @@ class WholeCommitsIT {
       }
     }
     commit(files);
-    // Kills alternate between racing with the sync and racing with the rollout's end.
-    boolean killsLeader = round % ROUNDS_PER_KILL == ROUNDS_PER_KILL / 2;
-    boolean killsFirst = round / ROUNDS_PER_KILL % 2 == 0;
-    long delayMillis = random.nextInt(60);
-    var kill = killsLeader && killsFirst ? killLeaderAfter(delayMillis) : null;
     // Stopped files block many commits, so some rounds release them.
-    var sync = send("POST", "/source/sync?reapply=" + (random.nextInt(4) == 0), null);
+    Response sync = sync(random.nextInt(4) == 0);
     read();
-    kill = killsLeader && !killsFirst ? killLeaderAfter(delayMillis) : kill;
     end(
         Ending.values()[
             endings.size() < Ending.values().length
@@ -151,15 +113,14 @@ class WholeCommitsIT {
                 : random.nextInt(Ending.values().length)],
         sync.status() != 200);
     read();
-    if (kill != null) {
-      kill.join();
-      cluster.start();
-    }
   }
 
-  private CompletableFuture<Void> killLeaderAfter(long millis) {
-    return CompletableFuture.runAsync(
-        cluster.leader()::kill, CompletableFuture.delayedExecutor(millis, TimeUnit.MILLISECONDS));
+  /** Triggers a sync, and repeats that if the response does not have its result yet. */
+  private Response sync(boolean reapplies) {
+    return ClusterClient.await(
+        "the sync ends",
+        () -> send("POST", "/source/sync?reapply=" + reapplies, null),
+        response -> !response.json().path("state").asText().equals("syncing"));
   }
 
   private void commit(Map<String, String> files) {
@@ -213,10 +174,10 @@ class WholeCommitsIT {
           }
           case NONE -> "running";
         };
-    Await.until(
-        TIMEOUT,
-        () -> expected + ", but " + send("GET", progress, null).text(),
-        () -> send("GET", progress, null).json().path("state").asText().matches(expected));
+    ClusterClient.await(
+        item + " is " + expected,
+        () -> send("GET", progress, null).json(),
+        json -> json.path("state").asText().matches(expected));
     if (ending == Ending.ROLL_BACK) {
       JsonNode revision = send("GET", progress, null).json().path("publishedRevision");
       // A commit that waited for this one may have started its rollout.
@@ -224,52 +185,70 @@ class WholeCommitsIT {
     }
   }
 
-  /** Repeats a request until a node with a leader responds. */
-  private MusterClient.Response send(String method, String path, String body) {
-    var response = new AtomicReference<MusterClient.Response>();
-    Await.until(
-        TIMEOUT,
-        () -> method + " " + path + " gets " + response,
-        () -> {
-          response.set(
-              client.send(
-                  cluster.leader().uri(), method, API + path, body, "Muster-Client", "operator"));
-          return response.get().status() < 500;
-        });
-    return response.get();
+  private Response send(String method, String path, String body) {
+    return client.send(method, API + path, body, "Muster-Client", "operator");
   }
 
-  private void readUntilOver() {
-    while (!isOver) {
+  private void readUntilClosed() {
+    while (!reader.isDone()) {
       read();
       Await.pause();
     }
   }
 
-  /** Lets several clients of each application read each node by every route. */
+  /** Lets one of several clients of each application read by every route. */
   private void read() {
-    for (URI node : cluster.uris()) {
-      for (String app : APPS) {
-        List<String> routes =
-            List.of(
-                API + "/effective/" + app + "?profile=prod",
-                "/spring/" + app + "/prod",
-                "/v1/kv/?recurse&stale");
-        for (String route : routes) {
-          // A name keeps to one route, because its first request decides which evidence it owes.
-          String name =
-              app + "@" + routes.indexOf(route) + "-" + ThreadLocalRandom.current().nextInt(8);
-          try {
-            var response = client.get(node, route, "Muster-Client", name);
-            if (response.status() == 200) {
-              checker.saw(
-                  app, route, route.startsWith("/v1/") ? values(response.json()) : response.text());
-            }
-          } catch (IOException killed) {
-            break;
-          }
+    for (String app : APPS) {
+      List<String> routes =
+          List.of(
+              API + "/effective/" + app + "?profile=prod",
+              "/ns/commits/spring/" + app + "/prod",
+              "/ns/commits/v1/kv/?recurse&stale");
+      for (String route : routes) {
+        // A name keeps to one route, because its first request decides which evidence it owes.
+        String name =
+            app + "@" + routes.indexOf(route) + "-" + ThreadLocalRandom.current().nextInt(8);
+        Response response = client.send("GET", route, null, "Muster-Client", name);
+        if (response.status() == 200) {
+          checker.saw(
+              app, route, route.contains("/kv/") ? values(response.json()) : response.text());
         }
       }
+    }
+  }
+
+  @Override
+  boolean hasPlayedEnough() {
+    return endings.equals(EnumSet.allOf(Ending.class))
+        && checker.distinctStates() > DISTINCT_STATES;
+  }
+
+  @Override
+  public List<String> violations() throws Exception {
+    if (reader.isDone()) {
+      reader.get();
+    }
+    return checker.violations().stream().map(seen -> seen + " was no commit").toList();
+  }
+
+  /** Publishes one file of a commit that changes two. */
+  @Override
+  public boolean breakGuarantee() {
+    end(Ending.ABORT, false);
+    send("DELETE", "/source", null);
+    int version = commits.size();
+    String half = CommitChecker.content("cart", version);
+    commit(Map.of("cart", half, "application", CommitChecker.content("application", version)));
+    send("PUT", "/configs/cart.yml", half).expect(200, 201);
+    return true;
+  }
+
+  @Override
+  public void close() {
+    super.close();
+    reader.cancel(true);
+    if (daemon != null) {
+      daemon.close();
     }
   }
 

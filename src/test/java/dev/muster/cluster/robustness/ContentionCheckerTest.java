@@ -1,12 +1,12 @@
-package dev.muster.cluster;
+package dev.muster.cluster.robustness;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.muster.cluster.ContentionChecker.Acquisition;
-import dev.muster.cluster.ContentionChecker.Crash;
-import dev.muster.cluster.ContentionChecker.FaultWindow;
-import dev.muster.cluster.ContentionChecker.ResourceEvent;
+import dev.muster.cluster.robustness.ContentionChecker.Acquisition;
+import dev.muster.cluster.robustness.ContentionChecker.Crash;
+import dev.muster.cluster.robustness.ContentionChecker.FaultWindow;
+import dev.muster.cluster.robustness.ContentionChecker.ResourceEvent;
 import dev.muster.cluster.history.ObservedValue;
 import dev.muster.cluster.history.WatchHistory;
 import java.time.Duration;
@@ -15,7 +15,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 /**
- * Tests that the checker of {@link ContentionIT} detects each violation and accepts a valid run.
+ * Tests that the checker of {@link Contention} detects each violation and accepts a valid run.
  */
 class ContentionCheckerTest {
   private static final String LOCK = "locks/a";
