@@ -55,7 +55,7 @@
 
     <!-- JUnit tag expressions that select a tier. The profiles below override them. -->
     <tests.included>any() | none()</tests.included>
-    <tests.excluded>extended | upgrade | native | staged | release | soak</tests.excluded>
+    <tests.excluded>gate | extended | upgrade | native | staged | release | soak</tests.excluded>
     <tests.soak>false</tests.soak>
     <tests.it-forks>3</tests.it-forks>
     <tests.summary>${project.build.directory}/failsafe-reports/failsafe-summary.xml</tests.summary>
@@ -664,11 +664,20 @@
       </properties>
     </profile>
     <profile>
-      <!-- Only the second tier of tests. -->
+      <!-- Only the tests that .ci/run adds to those of ./verify. -->
+      <id>gate</id>
+      <properties>
+        <tests.included>gate</tests.included>
+        <tests.excluded>release | soak</tests.excluded>
+        <tests.of-application.phase>none</tests.of-application.phase>
+      </properties>
+    </profile>
+    <profile>
+      <!-- Only the tests of .ci/extended. -->
       <id>extended</id>
       <properties>
         <tests.included>extended</tests.included>
-        <tests.excluded>release | soak</tests.excluded>
+        <tests.excluded>gate | release | soak</tests.excluded>
         <tests.of-application.phase>none</tests.of-application.phase>
       </properties>
     </profile>

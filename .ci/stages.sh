@@ -47,13 +47,17 @@ failsafe() {
   ./mvnw -B -ntp failsafe:integration-test failsafe:verify -DtempDir="failsafe-$stage" -Dtests.summary="$verdict" "$@"
 }
 
-# Runs the @QuarkusTest classes that have a @TestProfile ("includes"), or the others ("excludes"). A tag could not
+# Marks the application tests with access control, which .ci/run has.
+# shellcheck disable=SC2034 # the scripts use it
+access_profile='^@TestProfile(TokensOnly'
+
+# Runs the @QuarkusTest classes in the given files ("includes"), or the others ("excludes"). A tag could not
 # select them, because Quarkus builds the server for the profile of every class that JUnit loads.
 application_tests() {
   # An earlier run leaves its audit log, in which the tests would find the same names.
   rm -rf target/test-data
-  grep -rl '^@TestProfile' src/test/java | cut -d/ -f4- >"$results/profiles"
-  ./mvnw -B -ntp quarkus:generate-code-tests surefire:test@application-test "-Dsurefire.${1}File=$results/profiles"
+  cut -d/ -f4- <<<"$2" >"$results/$stage.classes"
+  ./mvnw -B -ntp quarkus:generate-code-tests surefire:test@application-test "-Dsurefire.${1}File=$results/$stage.classes"
 }
 
 run_logged() (
@@ -80,7 +84,7 @@ run() {
     esac
     set -e
     read -r wall user system <<<"$(tail -n 1 "$results/$name.time")"
-    row "$name" $result "$(duration "$wall")" "$(duration $((user + system)))" | tee -a "$summary"
+    row "$name" $result "$(duration "$wall")" "$(duration $((user + system)))" "$(budget "$name")" | tee -a "$summary"
   done
 }
 
@@ -96,10 +100,12 @@ run_or_stop() {
   passing || abort
 }
 
-await_jobs_at_most() {
-  while [ "$(running_jobs)" -gt "$1" ]; do
+# Starts a command in the background, once at most one other is running. More would starve the tests' servers on two cores.
+in_turn() {
+  while [ "$(running_jobs)" -gt 1 ]; do
     sleep 1
   done
+  "$@" &
 }
 
 running_jobs() {
@@ -127,9 +133,9 @@ finish() {
 report() {
   class_durations | sort -rn | awk 'NR == 1 { print "\nThe slowest test classes:" } NR <= 20 { printf "%6.1f s  %-14s %s\n", $1, $2, $3 }'
   echo
-  row stage result wall CPU
+  row stage result wall CPU "${BUDGETS:+budget}"
   cat "$summary"
-  row total '' "$(duration $SECONDS)" "$(duration "$(awk -F '[ :]+' '{ sum += 60 * $5 + $6 } END { print sum + 0 }' "$summary")")"
+  row total '' "$(duration $SECONDS)" "$(duration "$(awk -F '[ :]+' '{ sum += 60 * $5 + $6 } END { print sum + 0 }' "$summary")")" "$(budget total)"
   sort -u "$SKIPPED_TESTS" | sed 's/^/SKIPPED: /'
   awk '$2 == "FAILED" { print $1 }' "$summary" | while read -r name; do
     echo "FAILED: see $logs/$name.log"
@@ -147,8 +153,13 @@ class_durations() {
   done <"$summary"
 }
 
+# Prints a stage's CPU time from the file that BUDGETS names, if there is one.
+budget() {
+  awk -v name="$1" '$1 == name { print $2 }' "${BUDGETS:-/dev/null}"
+}
+
 row() {
-  printf '%-20s %-8s %6s %7s\n' "$@"
+  printf '%-20s %-8s %6s %7s %7s\n' "$@"
 }
 
 duration() {

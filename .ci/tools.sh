@@ -1,4 +1,4 @@
-# Installs the programs that tests need and puts them on the PATH. Sourced by .ci/run and .ci/release from the repository root.
+# Installs the programs that tests need and puts them on the PATH. Sourced by the scripts in .ci from the repository root.
 
 missing=()
 command -v dig >/dev/null || missing+=(bind9-dnsutils)
