@@ -5,6 +5,7 @@ import dev.muster.access.role.Role;
 import dev.muster.access.token.Tokens;
 import dev.muster.audit.AuditEntry;
 import dev.muster.audit.AuditLog;
+import dev.muster.boot.observe.StartupTask;
 import dev.muster.error.MusterException;
 import dev.muster.file.StagedFile;
 import dev.muster.file.TextFiles;
@@ -35,12 +36,15 @@ import org.jboss.logging.Logger;
  * <p>A configured token is neither saved nor logged. A generated token goes to a file that only its
  * owner can read, and is logged only on request. A node saves it before proposing it, so that a
  * crash cannot lose it, but gives the file its final name only once the token is valid.
+ *
+ * <p>The node is not ready until it knows which proposal has won and, if its own has, the file has
+ * that name.
  */
 @Singleton
-class FirstToken {
+class FirstToken implements StartupTask {
   private static final Logger LOG = Logger.getLogger("muster");
   private static final String NAME = "admin";
-  private static final long RETRY_SECONDS = 2;
+  private static final long RETRY_MILLIS = 200;
   private static final int FILE_BYTES_MAX = 1_024;
   private static final Pattern CONFIGURED =
       Pattern.compile(Tokens.PREFIX + NAME + "_\\p{XDigit}{40}");
@@ -50,6 +54,7 @@ class FirstToken {
   private final MusterConfig.Access config;
   private final Path file;
   private final Path pending;
+  private volatile boolean done;
   private volatile boolean stopped;
   private volatile boolean warned;
 
@@ -68,6 +73,7 @@ class FirstToken {
         LOG.warn(
             "The configured initial admin token is ignored, because authentication is disabled");
       }
+      done = true;
       return;
     }
     if (configured.isPresent()) {
@@ -81,7 +87,13 @@ class FirstToken {
       propose(token, () -> save(token, saved), valid -> finish(token, saved, valid));
     } else {
       LOG.debugf("%s does not contain a token", saved);
+      done = true;
     }
+  }
+
+  @Override
+  public boolean isDone() {
+    return done;
   }
 
   void stop(@Observes ShutdownEvent event) {
@@ -117,22 +129,26 @@ class FirstToken {
   /**
    * Retries until the cluster responds, because it may have no quorum yet.
    *
-   * @param done receives whether the token is valid, whichever node created it
+   * @param finish receives whether the token is valid, whichever node created it. If it throws, the
+   *     proposal is repeated too
    */
-  private void propose(String token, Runnable save, Consumer<Boolean> done) {
+  private void propose(String token, Runnable save, Consumer<Boolean> finish) {
     var _ =
         tokens
             .createFirst(token, save)
-            .whenComplete((won, failure) -> {
+            .thenAccept(won -> {
+              if (won) {
+                audit();
+              }
+              finish.accept(won || isValid(token));
+            })
+            .whenComplete((finished, failure) -> {
               if (failure == null) {
-                if (won) {
-                  audit();
-                }
-                done.accept(won || isValid(token));
+                done = true;
               } else if (!stopped) {
                 warnOnce(failure);
-                CompletableFuture.delayedExecutor(RETRY_SECONDS, TimeUnit.SECONDS)
-                    .execute(() -> propose(token, save, done));
+                CompletableFuture.delayedExecutor(RETRY_MILLIS, TimeUnit.MILLISECONDS)
+                    .execute(() -> propose(token, save, finish));
               }
             });
   }
@@ -141,7 +157,8 @@ class FirstToken {
     Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
     if (!warned && !(cause instanceof UnavailableException)) {
       warned = true;
-      LOG.warn("The initial admin token has not been created yet; retrying", cause);
+      LOG.warn(
+          "This node is not ready until it has set up the initial admin token; retrying", cause);
     }
   }
 
@@ -176,7 +193,10 @@ class FirstToken {
         LOG.infof("Sign in to the dashboard with this admin token: %s", token);
       }
     } catch (IOException failure) {
-      LOG.warnf(failure, "Cannot rename or delete %s", saved);
+      if (valid) {
+        throw new UncheckedIOException("Cannot rename " + saved + " to " + file, failure);
+      }
+      LOG.warnf(failure, "Cannot delete %s", saved);
     }
   }
 

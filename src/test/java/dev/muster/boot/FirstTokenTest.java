@@ -10,8 +10,10 @@ import dev.muster.access.role.Administrators;
 import dev.muster.access.token.Tokens;
 import dev.muster.audit.AuditLog;
 import dev.muster.audit.AuditedOperation;
+import dev.muster.cluster.Await;
 import dev.muster.error.MusterException;
 import dev.muster.store.replicated.LocalStore;
+import dev.muster.store.replicated.UnavailableException;
 import dev.muster.store.replicated.write.OptimisticWriter;
 import dev.muster.store.replicated.write.WriteQueues;
 import io.quarkus.runtime.StartupEvent;
@@ -91,11 +93,79 @@ class FirstTokenTest {
     assertFalse(message.contains("hunter2"), message);
   }
 
-  /** Starts a node, and waits for its proposal: writes to the tokens are applied in order. */
+  @Test
+  void isDoneOnlyOnceTheGeneratedTokenIsInItsFileAndWorks() throws IOException {
+    store.stall();
+    FirstToken first = begin("data", AuthenticationMode.TOKENS);
+    store.failStalled(UnavailableException.Outcome.NOT_DONE);
+    assertFalse(first.isDone());
+    assertFalse(Files.exists(tokenFile("data")));
+
+    store.resume();
+    Await.until("the proposal is repeated", first::isDone);
+    assertEquals("admin", tokens.authenticate(Files.readString(tokenFile("data")).strip()).name());
+  }
+
+  @Test
+  void nodesThatLoseAreDoneWithoutAFile() throws IOException {
+    store.stall();
+    FirstToken winner = begin("n1", AuthenticationMode.TOKENS);
+    FirstToken loser = begin("n2", AuthenticationMode.TOKENS);
+    store.resume();
+    Await.until("both nodes are done", () -> winner.isDone() && loser.isDone());
+    assertTrue(Files.exists(tokenFile("n1")));
+    assertFalse(Files.exists(tokenFile("n2")));
+  }
+
+  @Test
+  void restartIsDoneWithTheFileAndAfterItsDeletion() throws IOException {
+    Await.until("the first start is done", begin("data", AuthenticationMode.TOKENS)::isDone);
+    Await.until("a restart is done", begin("data", AuthenticationMode.TOKENS)::isDone);
+    Files.delete(tokenFile("data"));
+    Await.until("a restart is done", begin("data", AuthenticationMode.TOKENS)::isDone);
+    assertFalse(Files.exists(tokenFile("data")));
+  }
+
+  @Test
+  void isNotDoneWhileTheFileCannotGetItsName() throws IOException {
+    store.stall();
+    FirstToken first = begin("data", AuthenticationMode.TOKENS);
+    Path obstacle = Files.createDirectory(tokenFile("data"));
+    store.resume();
+    assertFalse(first.isDone());
+
+    Files.delete(obstacle);
+    Await.until("the file is renamed", first::isDone);
+    assertEquals("admin", tokens.authenticate(Files.readString(tokenFile("data")).strip()).name());
+  }
+
+  @Test
+  void nodeWithNothingToProposeIsDoneWithoutAQuorum() throws IOException {
+    store.stall();
+    assertTrue(begin("open", AuthenticationMode.THIS_MACHINE).isDone());
+    Files.createDirectory(folder.resolve("emptied"));
+    Files.writeString(tokenFile("emptied"), "");
+    assertTrue(begin("emptied", AuthenticationMode.TOKENS).isDone());
+  }
+
+  private FirstToken begin(String data, AuthenticationMode mode) throws IOException {
+    MusterConfig config = TestConfig.of("muster.data.dir=" + folder.resolve(data)).muster();
+    FirstToken first = new FirstToken(tokens, auditLog, config);
+    first.start(new StartupEvent(), mode);
+    return first;
+  }
+
+  private Path tokenFile(String data) {
+    return folder.resolve(data).resolve("admin-token");
+  }
+
+  /** Starts a node, and checks that the cluster has a first token afterwards. */
   private void start(String settings) throws IOException {
     MusterConfig config =
         TestConfig.of(settings + " muster.data.dir=" + folder.resolve("data")).muster();
-    new FirstToken(tokens, auditLog, config).start(new StartupEvent(), AuthenticationMode.TOKENS);
+    FirstToken first = new FirstToken(tokens, auditLog, config);
+    first.start(new StartupEvent(), AuthenticationMode.TOKENS);
+    Await.until("the node is done with its token", first::isDone);
     assertFalse(tokens.createFirst(tokens.generateSecret("late"), () -> {}).join());
   }
 }

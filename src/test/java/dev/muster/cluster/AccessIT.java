@@ -18,6 +18,8 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Checks that a cluster creates one bootstrap token, that all nodes accept and revoke it, and that
@@ -67,6 +69,24 @@ class AccessIT {
       call(cluster.uris().get(1), "POST", "/api/v1/access/tokens", next, token).expect(201);
       assertEquals(200, send(cluster.nodes().get(0), "DELETE", "access/tokens/admin", token));
       awaitStatus(cluster, token, 401);
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {1, 3})
+  void firstTokenExistsAndWorksOnceTheNodesAreReady(int size) throws Exception {
+    Path logs = Path.of("target", "cluster-logs", "AccessIT-" + size);
+    try (MusterCluster cluster = new MusterCluster(size, data, logs)) {
+      cluster.nodes().forEach(node -> node.set("muster.access.tokens-on-loopback", "true"));
+      cluster.nodes().forEach(MusterProcess::start);
+      cluster.nodes().forEach(MusterProcess::awaitReady);
+
+      List<Path> files =
+          cluster.nodes().stream().map(AccessIT::tokenFile).filter(Files::exists).toList();
+      assertEquals(1, files.size(), files::toString);
+      for (MusterProcess node : cluster.nodes()) {
+        assertEquals(200, send(node, "GET", "ping", read(files)), node.name());
+      }
     }
   }
 

@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.muster.cluster.Await;
 import dev.muster.cluster.MusterClient;
 import dev.muster.cluster.MusterProcess;
 import dev.muster.cluster.Ports;
@@ -62,8 +61,6 @@ class SingleInstallIT {
   void aNewNodeRequiresATokenThatASecondRunKeeps() throws Exception {
     String output = onHost(INSTALL);
     assertTrue(output.contains(TOKEN_FILE), output);
-    Await.until(
-        "the token is valid", () -> onHost("ls /var/lib/muster/data").contains("admin-token\n"));
     String token = onHost("cat " + TOKEN_FILE).strip();
     assertFalse(output.contains(token));
     onHost("! setpriv --reuid nobody --clear-groups cat " + TOKEN_FILE);

@@ -13,8 +13,9 @@ import org.eclipse.microprofile.health.HealthCheckResponse;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The readiness probe. It passes if a leader is known, this node has nearly caught up, and a
- * linearizable read succeeds. The read detects a partition that the node has not noticed yet.
+ * The readiness probe. It passes if a leader is known, this node has nearly caught up and finished
+ * its {@link StartupTask}, and a linearizable read succeeds. The read detects a partition that the
+ * node has not noticed yet.
  *
  * <p>An election or a busy leader delays that read on all nodes at once, so a load balancer would
  * have none left. A node therefore stays ready for a while, unless it knows that it has no quorum.
@@ -31,18 +32,21 @@ public class ReadinessCheck implements AsyncHealthCheck {
   private final ReplicatedStore store;
   private final ReplicaStatus replica;
   private final WaitingCalls waiting;
+  private final StartupTask startup;
   private volatile long confirmedUntilMillis = Long.MIN_VALUE;
 
-  ReadinessCheck(ReplicatedStore store, ReplicaStatus replica, WaitingCalls waiting) {
+  ReadinessCheck(
+      ReplicatedStore store, ReplicaStatus replica, WaitingCalls waiting, StartupTask startup) {
     this.store = store;
     this.replica = replica;
     this.waiting = waiting;
+    this.startup = startup;
   }
 
   @Override
   public Uni<HealthCheckResponse> call() {
     ClusterStatus status = store.status();
-    if (!status.ready()) {
+    if (!status.ready() || !startup.isDone()) {
       return Uni.createFrom().item(toResponse(null));
     }
     return Uni.createFrom()

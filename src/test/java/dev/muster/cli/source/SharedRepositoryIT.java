@@ -51,13 +51,7 @@ class SharedRepositoryIT extends CliFixture {
         .start()
         .awaitReady();
     RestAssured.port = node.httpPort();
-    Path file = node.data().resolve("admin-token");
-    Await.until(
-        "the first token works",
-        () ->
-            Files.exists(file)
-                && as(Files.readString(file).strip()).get("/api/v1/access/me").statusCode() == 200);
-    admin = Files.readString(file).strip();
+    admin = Files.readString(node.data().resolve("admin-token")).strip();
   }
 
   @AfterAll

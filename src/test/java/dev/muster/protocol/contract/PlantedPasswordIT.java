@@ -126,9 +126,7 @@ class PlantedPasswordIT {
             .set("muster.dns.txt-records", "true")
             .set("muster.dns.port", Integer.toString(dns));
     RestAssured.port = node.start().awaitReady().httpPort();
-    Path file = node.data().resolve("admin-token");
-    Await.until("the admin token exists", () -> Files.exists(file));
-    adminToken = Files.readString(file).strip();
+    adminToken = Files.readString(node.data().resolve("admin-token")).strip();
     var ports = new ProtocolClient.OtherPorts(node.zooKeeperPort(), nacos, dns);
     story = new PasswordStory("planted", adminToken, ports, receiver.getAddress().getPort());
   }
