@@ -12,6 +12,16 @@ if defined SERVER_JAR set "_jar=%SERVER_JAR%"
 
 set _options=-XX:TieredStopAtLevel=1
 if "%~1"=="server" set _options="@%~dp0..\jvm\options" "@%~dp0..\jvm\options-25"
+if not "%~1"=="server" goto run
+if not defined JAVA_TOOL_OPTIONS if not defined JDK_JAVA_OPTIONS goto run
+rem The command line would override these variables, so the tuned options go in front of theirs.
+setlocal EnableDelayedExpansion
+set "JDK_JAVA_OPTIONS=!_options! !JAVA_TOOL_OPTIONS! !JDK_JAVA_OPTIONS!"
+setlocal DisableDelayedExpansion
+set "JAVA_TOOL_OPTIONS="
+set "_options="
+
+:run
 set "_help="
 if "%~1"=="" set _help=--help
 

@@ -32,7 +32,7 @@ mkdir -p backups data tls dev proc tmp opt/muster opt/java/openjdk
 mount --rbind /dev dev
 mount --rbind /proc proc
 mount --bind "$secrets" tls
-cp "$dist/image/muster" "$dist"/jvm/options* "$server"/*.jar opt/muster
+cp "$dist/image/muster" "$dist"/jvm/*options* "$server"/*.jar opt/muster
 for folder in app lib quarkus; do
   mkdir "opt/muster/$folder"
   mount --bind "$server/$folder" "opt/muster/$folder"

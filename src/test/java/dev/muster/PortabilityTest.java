@@ -79,7 +79,8 @@ class PortabilityTest {
         "src/main/dist/jvm/command",
         "src/main/dist/jvm/launch",
         "src/main/dist/jvm/startup-cache",
-        "src/main/dist/jvm/train"
+        "src/main/dist/jvm/train",
+        "src/main/dist/jvm/user-options"
       })
   void scriptsNeedOnlyBash3AndBsdTools(String script) throws IOException {
     assertEquals(

@@ -9,6 +9,7 @@ import com.sun.net.httpserver.HttpServer;
 import dev.muster.cli.api.ApiClient;
 import dev.muster.cluster.Await;
 import dev.muster.cluster.MusterProcess;
+import dev.muster.release.Shell;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -33,6 +34,7 @@ class StartupCacheIT {
   private static final String CONTENT = "{}";
 
   @TempDir Path home;
+  private Path jar = MusterProcess.jar();
   private HttpServer muster;
 
   @BeforeEach
@@ -93,6 +95,26 @@ class StartupCacheIT {
   }
 
   @Test
+  void buildThatIsUnpackedOverAnotherGetsACacheThatTheJvmAccepts() throws Exception {
+    Shell shell = new Shell(home, Map.of("build", jar.getParent().toString()));
+    jar = home.resolve("lib/quarkus-run.jar");
+    shell.run("cp -R \"$build\" lib; find lib -type f -exec touch -t 198002010000 {} +");
+    awaitCachedCommand();
+
+    shell.run("touch lib/app/*.jar; echo 'an earlier version' >lib/app/muster-0.jar");
+    awaitCachedCommand();
+    assertEquals(2, caches().size());
+  }
+
+  private void awaitCachedCommand() throws Exception {
+    Path root = home.resolve(".cache/muster/jvm");
+    int before = Files.exists(root) ? caches().size() : 0;
+    assertEquals(CONTENT, output(start("")));
+    Await.until(Duration.ofMinutes(3), () -> "a cache is created", () -> caches().size() > before);
+    assertTrue(isCached(output(start("-Xlog:class+load"))));
+  }
+
+  @Test
   void commandWorksWithoutAPlaceForTheCache() throws Exception {
     Files.writeString(home.resolve(".cache"), "not a folder");
     assertEquals(CONTENT, output(start("")));
@@ -122,7 +144,7 @@ class StartupCacheIT {
                 "JAVA_OPTS",
                 javaOptions,
                 "SERVER_JAR",
-                MusterProcess.jar().toString(),
+                jar.toString(),
                 "MUSTER_URL",
                 "http://127.0.0.1:" + muster.getAddress().getPort()));
     return builder.start();
