@@ -49,13 +49,7 @@ class BridgesIT {
         .set("muster.secrets.keys", TestMasterKeys.text("test"))
         .start()
         .awaitReady();
-    Path file = node.data().resolve("admin-token");
-    Await.until(TIMEOUT, () -> "the admin token exists", () -> Files.exists(file));
-    admin = Files.readString(file).trim();
-    Await.until(
-        TIMEOUT,
-        () -> "the token works",
-        () -> send("GET", "/api/v1/access/me", "").status() == 200);
+    admin = Files.readString(node.data().resolve("admin-token")).trim();
   }
 
   @AfterAll
