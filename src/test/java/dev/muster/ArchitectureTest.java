@@ -11,6 +11,7 @@ import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noFields;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
+import static dev.muster.ImportedClasses.MAIN;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -21,8 +22,10 @@ import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.domain.JavaField;
 import com.tngtech.archunit.core.domain.JavaMethodCall;
-import com.tngtech.archunit.core.importer.ClassFileImporter;
+import com.tngtech.archunit.core.domain.PackageMatcher;
 import com.tngtech.archunit.lang.ArchRule;
+import com.tngtech.archunit.library.dependencies.SliceAssignment;
+import com.tngtech.archunit.library.dependencies.SliceIdentifier;
 import dev.muster.access.ratelimit.RateLimiter;
 import dev.muster.access.role.Authorizer;
 import dev.muster.audit.AuditLog;
@@ -73,6 +76,7 @@ import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -154,10 +158,8 @@ class ArchitectureTest {
   private static final DescribedPredicate<JavaClass> ENTRY_POINTS =
       SERVICES.or(resideInAPackage(in("compat")));
 
-  /** The server's classes, without tests and libraries. */
-  static final JavaClasses MAIN =
-      new ClassFileImporter()
-          .importUrl(State.class.getProtectionDomain().getCodeSource().getLocation());
+  @Nested
+  class WritePath extends WritePathRules {}
 
   static Stream<String> packages() {
     return DEPENDENCIES.keySet().stream().sorted();
@@ -262,7 +264,37 @@ class ArchitectureTest {
   @ParameterizedTest
   @ValueSource(strings = {"dev.muster.(*)..", "dev.muster.(**)"})
   void packagesAndSubpackagesHaveNoCycles(String pattern) {
-    slices().matching(pattern).should().beFreeOfCycles().check(MAIN);
+    slices().assignedFrom(new PackageSlices(pattern)).should().beFreeOfCycles().check(MAIN);
+  }
+
+  /**
+   * Assigns the same slices as {@code slices().matching(pattern)}, which compiles the pattern again
+   * for each dependency.
+   */
+  private static final class PackageSlices implements SliceAssignment {
+    private final PackageMatcher matcher;
+    private final Map<String, SliceIdentifier> byPackage = new HashMap<>();
+
+    PackageSlices(String pattern) {
+      matcher = PackageMatcher.of(pattern);
+    }
+
+    @Override
+    public SliceIdentifier getIdentifierOf(JavaClass type) {
+      return byPackage.computeIfAbsent(
+          type.getPackageName(),
+          name ->
+              matcher
+                  .match(name)
+                  .map(PackageMatcher.TO_GROUPS)
+                  .map(SliceIdentifier::of)
+                  .orElseGet(SliceIdentifier::ignore));
+    }
+
+    @Override
+    public String getDescription() {
+      return matcher.toString();
+    }
   }
 
   /** Whoever maintains items, long polls or discovery can skip this layer. */
@@ -401,7 +433,7 @@ class ArchitectureTest {
   @Test
   void adaptersShareOnlyTheHttpPackage() {
     slices()
-        .matching("dev.muster.protocol.(*)..")
+        .assignedFrom(new PackageSlices("dev.muster.protocol.(*).."))
         .should()
         .notDependOnEachOther()
         .ignoreDependency(DescribedPredicate.alwaysTrue(), resideInAPackage(in("protocol.http")))
@@ -475,7 +507,7 @@ class ArchitectureTest {
   @ParameterizedTest
   @ValueSource(classes = {BuildsChange.class, Retries.class, Submits.class, Leads.class})
   void controlViolatesTheServiceRule(Class<?> control) {
-    JavaClasses imported = new ClassFileImporter().importClasses(control);
+    JavaClasses imported = ImportedClasses.of(control);
     assertTrue(
         neitherWriteNorLead(DescribedPredicate.alwaysTrue()).evaluate(imported).hasViolation());
   }

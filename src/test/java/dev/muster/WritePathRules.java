@@ -2,11 +2,11 @@ package dev.muster;
 
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noMethods;
+import static dev.muster.ImportedClasses.MAIN;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import com.tngtech.archunit.core.domain.JavaAccess;
 import com.tngtech.archunit.core.domain.JavaClasses;
-import com.tngtech.archunit.core.importer.ClassFileImporter;
 import dev.muster.config.change.ChangeSet;
 import dev.muster.config.change.Plan;
 import dev.muster.config.history.Origin;
@@ -18,10 +18,11 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Makes sure that no change to an item goes around the check for harm. */
-class WritePathTest {
-  private static final JavaClasses MAIN = ArchitectureTest.MAIN;
-
+/**
+ * Makes sure that no change to an item goes around the check for harm. These tests run as a part of
+ * {@link ArchitectureTest}, so that only one JVM imports the server's classes.
+ */
+abstract class WritePathRules {
   /** Every write of an item or of its canary stores a release or a part of a rollout. */
   @ParameterizedTest
   @CsvSource({
@@ -71,8 +72,8 @@ class WritePathTest {
 
   @Test
   void controlGoesAroundTheCheck() {
-    JavaClasses control = new ClassFileImporter().importClasses(Bypass.class);
-    assertEquals("WritePathTest", callersOf(control, "ChangeSet.unchecked"));
+    JavaClasses control = ImportedClasses.of(Bypass.class);
+    assertEquals("WritePathRules", callersOf(control, "ChangeSet.unchecked"));
   }
 
   private record Bypass(ChangeSet changeSet) implements Supplier<ChangeSet> {
@@ -89,7 +90,7 @@ class WritePathTest {
         .flatMap(type -> type.getAccessesFromSelf().stream())
         .filter(access -> access.getTargetOwner().getSimpleName().equals(name[0]))
         .filter(access -> access.getName().equals(name[1]))
-        .map(WritePathTest::topLevelOrigin)
+        .map(WritePathRules::topLevelOrigin)
         .filter(caller -> !caller.equals(name[0]))
         .distinct()
         .sorted()
