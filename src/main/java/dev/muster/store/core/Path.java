@@ -150,7 +150,7 @@ public final class Path implements Comparable<Path> {
     if (segment.equals(".") || segment.equals("..")) {
       throw new InvalidPathException("'.' and '..' are not allowed in a path.");
     }
-    for (int i = 0; i < segment.length(); ) {
+    for (int i = plainPrefixLength(segment); i < segment.length(); ) {
       int point = segment.codePointAt(i);
       boolean noncharacter = (point & 0xFFFE) == 0xFFFE || (point >= 0xFDD0 && point <= 0xFDEF);
       boolean surrogate = point >= 0xD800 && point <= 0xDFFF;
@@ -165,6 +165,18 @@ public final class Path implements Comparable<Path> {
       i += Character.charCount(point);
     }
     return segment;
+  }
+
+  /** Counts the leading characters that are printable ASCII and no slash, as nearly all are. */
+  private static int plainPrefixLength(String segment) {
+    int length = segment.length();
+    for (int i = 0; i < length; i++) {
+      char character = segment.charAt(i);
+      if (character < ' ' || character > '~' || character == '/') {
+        return i;
+      }
+    }
+    return length;
   }
 
   private static String checkNotEmpty(String segment) {
