@@ -255,6 +255,11 @@ public record ChangeRequest(
         node);
   }
 
+  /** Returns whether a stored request has a {@link #resolution}, without decoding the rest. */
+  public static boolean isClosed(Node node) {
+    return node.attributes().containsKey(RESOLUTION) || node.attributes().containsKey(REJECTED);
+  }
+
   /** Returns the changes, sorted by item name. */
   public List<Item> items() {
     return itemsAfter("");
@@ -284,6 +289,11 @@ public record ChangeRequest(
 
   /** Returns null unless the request has started one rollout for all of its items. */
   public @Nullable Outcome outcome() {
+    return outcomeOf(node);
+  }
+
+  /** Returns the {@link #outcome} of a stored request, without decoding the rest. */
+  public static @Nullable Outcome outcomeOf(Node node) {
     String stored = node.attributes().get(OUTCOME);
     return stored == null ? null : Outcome.valueOf(stored);
   }

@@ -214,15 +214,14 @@ final class RequestContents {
     int surplus = requestsNode.children().size() + 1 - ConfigLimits.RETAINED_REQUESTS_MAX;
     List<Map.Entry<String, Node>> closed =
         requestsNode.children().entrySet().stream()
-            .filter(
-                entry -> ChangeRequest.read(entry.getKey(), entry.getValue()).resolution() != null)
+            .filter(entry -> ChangeRequest.isClosed(entry.getValue()))
             .toList();
     int surplusItems =
         closed.stream().mapToInt(entry -> itemsIfLarge(entry.getValue())).sum()
             - ConfigLimits.RETAINED_LARGE_REQUEST_ITEMS_MAX;
     closed.stream()
+        .filter(entry -> ChangeRequest.outcomeOf(entry.getValue()) == ChangeRequest.Outcome.ABORTED)
         .map(entry -> ChangeRequest.read(entry.getKey(), entry.getValue()))
-        .filter(request -> request.outcome() == ChangeRequest.Outcome.ABORTED)
         .sorted(Comparator.comparingLong(ChangeRequest::number).reversed())
         .map(request -> request.dropContents(requestsPath.name()))
         .filter(drops -> !drops.isEmpty())
@@ -233,7 +232,7 @@ final class RequestContents {
     int evictedItems = 0;
     for (Map.Entry<String, Node> entry : closed) {
       Node node = entry.getValue();
-      if (ChangeRequest.read(entry.getKey(), node).outcome() != ChangeRequest.Outcome.ROLLING_OUT
+      if (ChangeRequest.outcomeOf(node) != ChangeRequest.Outcome.ROLLING_OUT
           && evicted < ConfigLimits.REQUEST_EVICTION_BATCH_MAX
           && evictedItems < Limits.SUBTREE_DELETE_NODES_MAX / 2
           && (evicted < surplus
