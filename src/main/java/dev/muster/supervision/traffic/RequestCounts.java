@@ -3,7 +3,6 @@ package dev.muster.supervision.traffic;
 import java.util.Collections;
 import java.util.List;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
@@ -54,12 +53,14 @@ public record RequestCounts(long all, long serverErrors, long clientErrors, List
   }
 
   public RequestCounts plus(RequestCounts other) {
+    Long[] sums = new Long[slower.size()];
+    for (int i = 0; i < sums.length; i++) {
+      sums[i] = slower.get(i) + other.slower.get(i);
+    }
     return new RequestCounts(
         all + other.all,
         serverErrors + other.serverErrors,
         clientErrors + other.clientErrors,
-        IntStream.range(0, slower.size())
-            .mapToObj(i -> slower.get(i) + other.slower.get(i))
-            .toList());
+        List.of(sums));
   }
 }
