@@ -308,7 +308,9 @@ class ClusterSetupTest {
 
   @Test
   void issuesFromTheOperatorsRsaCa() throws Exception {
-    byte[] der = KeyPairGenerator.getInstance("RSA").generateKeyPair().getPrivate().getEncoded();
+    KeyPairGenerator generator = KeyPairGenerator.getInstance("RSA");
+    generator.initialize(2048); // The default size takes seconds to generate.
+    byte[] der = generator.generateKeyPair().getPrivate().getEncoded();
     String key = Pem.encode("PRIVATE KEY", der);
     String ca = Authority.create("company", Key.parse(key), now);
     Files.writeString(directory.resolve("https-ca.key"), key);
