@@ -8,17 +8,21 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** A repository on disk that the real {@code git} command maintains. Its branch is {@code main}. */
 public final class TestRepository {
   public static final String AUTHOR = "Test Author <author@example.com>";
 
+  /** Finds the id in a summary such as {@code [main (root-commit) 4b825d...] First}. */
+  private static final Pattern COMMIT_ID = Pattern.compile(" ([0-9a-f]{40,})]");
+
   private final Path directory;
 
   public TestRepository(Path root, String name, String... initOptions) {
     this.directory = root.resolve(name);
-    Stream<String> init = Stream.of("git", "init", "-q", "-b", "main", name);
+    Stream<String> init = Stream.of("git", "init", "-q", "--template=", "-b", "main", name);
     run(root, Stream.concat(init, Stream.of(initOptions)).toList());
   }
 
@@ -46,8 +50,8 @@ public final class TestRepository {
       throw new UncheckedIOException(e);
     }
     git("add", "-A");
-    git("commit", "-q", "--allow-empty", "-m", message);
-    return git("rev-parse", "HEAD");
+    String summary = git("-c", "core.abbrev=no", "commit", "--allow-empty", "-m", message);
+    return COMMIT_ID.matcher(summary).results().findFirst().orElseThrow().group(1);
   }
 
   /** Replaces a file with a symbolic link, for the next commit. */
@@ -66,7 +70,10 @@ public final class TestRepository {
     return run(directory, Stream.concat(Stream.of("git"), Stream.of(arguments)).toList());
   }
 
-  /** Prepares a command that ignores the machine's Git configuration. */
+  /**
+   * Prepares a command that ignores the machine's Git configuration. It starts no maintenance,
+   * which would be another process after each commit.
+   */
   static ProcessBuilder command(List<String> command) {
     ProcessBuilder builder = new ProcessBuilder(command);
     builder.environment().keySet().removeIf(name -> name.startsWith("GIT_"));
@@ -76,6 +83,9 @@ public final class TestRepository {
             Map.of(
                 "GIT_CONFIG_GLOBAL", "/dev/null",
                 "GIT_CONFIG_NOSYSTEM", "1",
+                "GIT_CONFIG_COUNT", "1",
+                "GIT_CONFIG_KEY_0", "maintenance.auto",
+                "GIT_CONFIG_VALUE_0", "false",
                 "GIT_AUTHOR_NAME", "Test Author",
                 "GIT_AUTHOR_EMAIL", "author@example.com",
                 "GIT_COMMITTER_NAME", "Test Committer",
