@@ -38,7 +38,9 @@ public class DocumentationLinksTest {
     List<String> broken = new ArrayList<>();
     int references = 0;
     for (Path file : files()) {
-      for (String page : all(PAGE, Files.readString(file, StandardCharsets.ISO_8859_1))) {
+      String text = Files.readString(file, StandardCharsets.ISO_8859_1);
+      // The pattern is slow, and few files name a page.
+      for (String page : text.contains("docs/") ? all(PAGE, text) : List.<String>of()) {
         references++;
         if (!resolves(Path.of("README.md"), page)) {
           broken.add(file + ": " + page);

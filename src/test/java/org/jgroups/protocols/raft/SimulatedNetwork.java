@@ -69,12 +69,14 @@ final class SimulatedNetwork {
     for (Link link : links.values()) {
       while (!link.packets.isEmpty()) {
         Packet packet = link.packets.get(0);
+        boolean isOnItsWay = packet.lastByteNanos > now;
+        if (isOnItsWay && now - packet.firstByteNanos <= GuardedLeader.HEARTBEAT_NANOS) {
+          break;
+        }
         Address from = packet.message.src();
         Optional<RaftHarness> receiver = receivers.apply(packet.message).filter(node -> !link.cut);
-        if (packet.lastByteNanos > now) {
-          if (now - packet.firstByteNanos > GuardedLeader.HEARTBEAT_NANOS) {
-            receiver.ifPresent(node -> node.guarded().onSlowMessage(from));
-          }
+        if (isOnItsWay) {
+          receiver.ifPresent(node -> node.guarded().onSlowMessage(from));
           break;
         }
         link.packets.remove(0);
