@@ -33,6 +33,12 @@ class ChangeSimulationTest {
 
   @Test
   void noSeedBreaksARule() {
+    runSeeds(5);
+  }
+
+  @Test
+  @Tag("extended")
+  void noneOfTwentySeedsBreaksARule() {
     runSeeds(20);
   }
 

@@ -38,6 +38,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -47,6 +48,10 @@ import org.junit.jupiter.api.Test;
 class RandomChangesTest {
   private static final long SEED = Long.getLong("muster.seed", 1);
   private static final int HISTORIES = 60;
+
+  /** How many of the histories run in the first tier. */
+  private static final int FIRST_HISTORIES = 10;
+
   private static final int CHANGES = 100;
 
   private static final List<String> ITEMS =
@@ -77,19 +82,42 @@ class RandomChangesTest {
 
   @Test
   void aChangeIsRefusedExactlyIfItBreaksARunningProcess() {
-    Tally tally = run(Set.of(), (seed, broken) -> fail("Seed " + seed + " has broken " + broken));
-    assertTrue(tally.refused > 200, "refused: " + tally.refused);
-    assertTrue(tally.passed > 2_000, "passed: " + tally.passed);
+    assertRefusedExactlyIfBreaking(FIRST_HISTORIES, FIRST_HISTORIES);
+  }
+
+  @Test
+  @Tag("extended")
+  void aChangeIsRefusedExactlyIfItBreaksARunningProcessInAllHistories() {
+    assertRefusedExactlyIfBreaking(HISTORIES, 200);
   }
 
   @Test
   void controlWithoutTheCheckBreaksProcesses() {
-    assertTrue(run(Set.of(Harm.BREAK), (seed, broken) -> {}).missed > 200);
+    assertBreaksWithoutTheCheck(FIRST_HISTORIES, FIRST_HISTORIES);
   }
 
-  private static Tally run(Set<Harm> allowed, BiConsumer<Long, Set<ClientSpec>> onMiss) {
+  @Test
+  @Tag("extended")
+  void controlWithoutTheCheckBreaksProcessesInAllHistories() {
+    assertBreaksWithoutTheCheck(HISTORIES, 200);
+  }
+
+  private static void assertRefusedExactlyIfBreaking(int histories, int refusedAbove) {
+    Tally tally =
+        run(histories, Set.of(), (seed, broken) -> fail("Seed " + seed + " has broken " + broken));
+    assertTrue(tally.refused > refusedAbove, "refused: " + tally.refused);
+    assertTrue(tally.passed > histories * CHANGES / 3, "passed: " + tally.passed);
+  }
+
+  private static void assertBreaksWithoutTheCheck(int histories, int missedAbove) {
+    Tally tally = run(histories, Set.of(Harm.BREAK), (seed, broken) -> {});
+    assertTrue(tally.missed > missedAbove, "missed: " + tally.missed);
+  }
+
+  private static Tally run(
+      int histories, Set<Harm> allowed, BiConsumer<Long, Set<ClientSpec>> onMiss) {
     var tally = new Tally();
-    for (long seed = SEED * HISTORIES; seed < (SEED + 1) * HISTORIES; seed++) {
+    for (long seed = SEED * HISTORIES; seed < SEED * HISTORIES + histories; seed++) {
       try (var fixture = new CheckFixture()) {
         var history = new History(fixture, seed, tally, onMiss);
         for (int i = 0; i < CHANGES; i++) {
@@ -231,7 +259,7 @@ class RandomChangesTest {
 
     private Set<ClientSpec> brokenSince(State before) {
       return running.stream()
-          .filter(client -> loads(before, client) && !loads(fixture.store.local(), client))
+          .filter(client -> !loads(fixture.store.local(), client) && loads(before, client))
           .collect(Collectors.toSet());
     }
 

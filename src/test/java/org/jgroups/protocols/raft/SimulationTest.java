@@ -10,6 +10,7 @@ import dev.muster.store.raft.membership.Configuration;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -23,15 +24,48 @@ import org.junit.jupiter.params.provider.ValueSource;
  */
 class SimulationTest {
   private static final int SEEDS = Integer.getInteger("muster.raft.seeds", 10);
+
+  /** How many seeds run in the first tier. Four seeds cover each size of a cluster. */
+  private static final int FIRST_SEEDS = 4;
+
   private static final int STEPS = 2_000;
   @TempDir Path directory;
 
-  static LongStream seeds() {
+  private static LongStream seeds() {
     return LongStream.rangeClosed(Long.getLong("muster.raft.first-seed", 1), SEEDS);
   }
 
+  static LongStream firstSeeds() {
+    return seeds().limit(FIRST_SEEDS);
+  }
+
+  static LongStream otherSeeds() {
+    return seeds().skip(FIRST_SEEDS);
+  }
+
+  @ParameterizedTest(allowZeroInvocations = true)
+  @MethodSource("otherSeeds")
+  @Tag("extended")
+  void membersAgreeUnderRandomFaultsForTheOtherSeeds(long seed) throws Exception {
+    membersAgreeUnderRandomFaults(seed);
+  }
+
+  @ParameterizedTest(allowZeroInvocations = true)
+  @MethodSource("otherSeeds")
+  @Tag("extended")
+  void membersAgreeWhileTheMembershipChangesForTheOtherSeeds(long seed) throws Exception {
+    membersAgreeWhileTheMembershipChanges(seed);
+  }
+
+  @ParameterizedTest(allowZeroInvocations = true)
+  @MethodSource("otherSeeds")
+  @Tag("extended")
+  void aMajorityThatCanTalkCommitsForTheOtherSeeds(long seed) throws Exception {
+    aMajorityThatCanTalkCommitsHoweverSlowItIs(seed);
+  }
+
   @ParameterizedTest
-  @MethodSource("seeds")
+  @MethodSource("firstSeeds")
   void membersAgreeUnderRandomFaults(long seed) throws Exception {
     int members = seed % 4 == 0 ? 5 : 3;
     try (RaftSimulation simulation = new RaftSimulation(seed, directory, members)) {
@@ -65,7 +99,7 @@ class SimulationTest {
   }
 
   @ParameterizedTest
-  @MethodSource("seeds")
+  @MethodSource("firstSeeds")
   void membersAgreeWhileTheMembershipChanges(long seed) throws Exception {
     try (RaftSimulation simulation =
         new RaftSimulation(seed, directory, 5, seed % 2 == 0 ? 1 : 3)) {
@@ -99,7 +133,7 @@ class SimulationTest {
   }
 
   @ParameterizedTest
-  @MethodSource("seeds")
+  @MethodSource("firstSeeds")
   @ValueSource(longs = 24) // Two slow coordinators split the vote.
   void aMajorityThatCanTalkCommitsHoweverSlowItIs(long seed) throws Exception {
     try (RaftSimulation simulation = new RaftSimulation(seed, directory, seed % 2 == 0 ? 5 : 3)) {

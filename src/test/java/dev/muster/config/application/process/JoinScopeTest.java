@@ -25,6 +25,7 @@ import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.function.BiPredicate;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -32,6 +33,7 @@ import org.pcollections.TreePMap;
 
 /** Compares updated joins with a join of everything, over seeded histories with colliding names. */
 class JoinScopeTest extends ProcessFixture {
+  private static final int FIRST_SEEDS = 6;
   private static final List<String> SERVICES =
       List.of("cart", "CART", "till", "desk", "gate", "mail");
 
@@ -58,12 +60,23 @@ class JoinScopeTest extends ProcessFixture {
   private final List<Path> paths = new ArrayList<>();
   private SplittableRandom random;
 
-  static IntStream seeds() {
-    return IntStream.range(0, 20);
+  static IntStream firstSeeds() {
+    return IntStream.range(0, FIRST_SEEDS);
+  }
+
+  static IntStream otherSeeds() {
+    return IntStream.range(FIRST_SEEDS, 20);
   }
 
   @ParameterizedTest
-  @MethodSource("seeds")
+  @MethodSource("otherSeeds")
+  @Tag("extended")
+  void anUpdateEqualsAFullJoinForTheOtherSeeds(int seed) {
+    anUpdateEqualsAFullJoin(seed);
+  }
+
+  @ParameterizedTest
+  @MethodSource("firstSeeds")
   void anUpdateEqualsAFullJoin(int seed) {
     random = new SplittableRandom(seed);
     List<State> states = new ArrayList<>();

@@ -32,6 +32,7 @@ import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -66,14 +67,29 @@ class EffectiveWatchesTest {
     world.close();
   }
 
-  static LongStream seeds() {
+  private static LongStream seeds() {
     return LongStream.iterate(Long.getLong("muster.seed", 1), seed -> seed + 1)
         .limit(Long.getLong("muster.watch.seeds", 12));
   }
 
+  static LongStream firstSeeds() {
+    return seeds().limit(2);
+  }
+
+  static LongStream otherSeeds() {
+    return seeds().skip(2);
+  }
+
   @ParameterizedTest
-  @MethodSource("seeds")
+  @MethodSource("firstSeeds")
   void everyWatchEqualsAFullEvaluation(long seed) {
+    runHistory(seed, world::startNode);
+  }
+
+  @ParameterizedTest(allowZeroInvocations = true)
+  @MethodSource("otherSeeds")
+  @Tag("extended")
+  void everyWatchEqualsAFullEvaluationForTheOtherSeeds(long seed) {
     runHistory(seed, world::startNode);
   }
 
