@@ -28,6 +28,7 @@ import java.util.OptionalDouble;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -214,12 +215,14 @@ class CanaryEvidenceTest {
   }
 
   @ParameterizedTest
-  @CsvSource({
-    "OWN, CRASH_AT_START",
-    "READS_ONCE, CRASH_AT_START",
-    "READS_ONCE, WRONG_TYPE",
-    "READS_ONCE, WRONG_PASSWORD"
-  })
+  @CsvSource({"READS_ONCE, CRASH_AT_START", "READS_ONCE, WRONG_TYPE"})
+  @Tag("extended")
+  void aStartThatFailsForAnotherCauseHaltsToo(Style style, Effect effect) {
+    aFailedStartHaltsAndTheOtherNewProcessesStart(style, effect);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"OWN, CRASH_AT_START", "READS_ONCE, WRONG_PASSWORD"})
   void aFailedStartHaltsAndTheOtherNewProcessesStart(Style style, Effect effect) {
     fleet.deploy("cart", style, 3);
     fleet.author.commit(PLAN, effect, "cart.yml");

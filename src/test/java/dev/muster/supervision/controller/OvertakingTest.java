@@ -33,6 +33,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
@@ -229,8 +230,14 @@ class OvertakingTest {
                     Stream.of(Arguments.of(style, effect, 1), Arguments.of(style, effect, 3))));
   }
 
+  @Test
+  void aTeamsCanaryDoesNotKeepACorrectionFromThreeProcessesThatCannotStart() {
+    aTeamsCanaryDoesNotKeepACorrectionFromProcessesThatCannotStart(Style.OWN, Effect.RESTART, 3);
+  }
+
   @ParameterizedTest
   @MethodSource("outages")
+  @Tag("extended")
   void aTeamsCanaryDoesNotKeepACorrectionFromProcessesThatCannotStart(
       Style style, Effect effect, int instances) {
     List<Pod> till = new ArrayList<>(deploy(style, instances));

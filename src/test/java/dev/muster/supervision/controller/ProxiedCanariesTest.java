@@ -7,6 +7,7 @@ import dev.muster.supervision.controller.Pod.Effect;
 import dev.muster.supervision.controller.Pod.Style;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -42,7 +43,14 @@ class ProxiedCanariesTest {
   }
 
   @ParameterizedTest
-  @EnumSource
+  @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "PROXY_WITH_ADDRESS")
+  @Tag("extended")
+  void aChangeHaltsIfElevenOfTwelveCanariesExitOnTheOtherRoutes(Route route) {
+    aChangeHaltsIfElevenOfTwelveCanariesExit(route);
+  }
+
+  @ParameterizedTest
+  @EnumSource(names = "PROXY_WITH_ADDRESS")
   void aChangeHaltsIfElevenOfTwelveCanariesExit(Route route) {
     deploy(route, 24);
     startCanary().stream().skip(1).forEach(fleet::stop);

@@ -17,8 +17,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Checks the {@link RollingUpdate} for small applications, in every order of a few events. No exit
@@ -51,6 +53,13 @@ class RollingUpdateTest {
   private final Map<World, List<World>> followers = new HashMap<>();
 
   @ParameterizedTest
+  @ValueSource(ints = {2, 3})
+  @Tag("extended")
+  void noOrderOfThreeEventsDoesHarmToSeveralPods(int pods) {
+    noOrderOfEventsDoesHarmOrGetsStuck(3, pods, Trait.NONE, 1, false);
+  }
+
+  @ParameterizedTest
   @CsvSource({
     "2, 3, SICK, 1, false",
     "2, 3, MAIL_DOWN, 1, false",
@@ -59,9 +68,7 @@ class RollingUpdateTest {
     "2, 4, NONE, 1, false",
     "2, 4, NONE, 2, false",
     "3, 1, NONE, 1, false",
-    "3, 1, NONE, 1, true",
-    "3, 2, NONE, 1, false",
-    "3, 3, NONE, 1, false"
+    "3, 1, NONE, 1, true"
   })
   void noOrderOfEventsDoesHarmOrGetsStuck(
       int events, int pods, Trait trait, int batch, boolean isSingle) {
