@@ -32,6 +32,7 @@ class AuditLogTest extends AuditLogFixture {
   }
 
   @Test
+  @Tag("gate")
   void writesJsonLines() throws Exception {
     try (AuditLog log = open(UNLIMITED)) {
       record(log, entry("namespaces/shop/configs/a", "so \"they\" say", AuditOutcome.DONE));
@@ -47,6 +48,7 @@ class AuditLogTest extends AuditLogFixture {
   }
 
   @Test
+  @Tag("gate")
   void numbersConcurrentRecordsWithoutGaps() throws Exception {
     try (AuditLog log = open(UNLIMITED)) {
       List<CompletableFuture<Void>> written =
@@ -63,6 +65,7 @@ class AuditLogTest extends AuditLogFixture {
   }
 
   @Test
+  @Tag("gate")
   void resumesAfterTruncatingPartialLine() throws Exception {
     try (AuditLog log = open(UNLIMITED)) {
       record(log, entry("a", "", AuditOutcome.DONE));
@@ -153,6 +156,7 @@ class AuditLogTest extends AuditLogFixture {
   }
 
   @Test
+  @Tag("gate")
   void countsUnwritableEntriesAsLost() throws Exception {
     try (AuditLog log = open(UNLIMITED)) {
       Files.delete(directory); // Simulates a full disk.
@@ -168,6 +172,7 @@ class AuditLogTest extends AuditLogFixture {
   }
 
   @Test
+  @Tag("gate")
   void durableWriteIsFsyncedOrFails() throws Exception {
     AuditLog log = open(UNLIMITED);
     List<AuditEntry> entries =
@@ -199,6 +204,7 @@ class AuditLogTest extends AuditLogFixture {
   }
 
   @Test
+  @Tag("gate")
   void limitsRecordedFailures() throws Exception {
     try (AuditLog log = open(UNLIMITED)) {
       for (int i = 0; i < AuditLimits.FAILURES_PER_ADDRESS_MAX + 5; i++) {
@@ -216,6 +222,7 @@ class AuditLogTest extends AuditLogFixture {
   }
 
   @Test
+  @Tag("gate")
   void redactsTokensInEveryField() throws Exception {
     String secret = "0123456789abcdef0123456789abcdef01234567";
     String token = "muster_my_ci_" + secret;

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests searches of one node's log, and the merging of several nodes' pages. */
-@Tag("extended")
+@Tag("gate")
 class AuditPagingTest extends AuditLogFixture {
 
   @Test

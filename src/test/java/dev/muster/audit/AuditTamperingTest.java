@@ -53,6 +53,7 @@ class AuditTamperingTest extends AuditLogFixture {
         "forged    | Record 6 differs from the one that the cluster checkpointed.",
         "untouched | ",
       })
+  @Tag("gate")
   void detectsTampering(String tampering, @Nullable String fault) throws Exception {
     ChainHead head;
     try (AuditLog log = open(UNLIMITED)) {
@@ -101,6 +102,7 @@ class AuditTamperingTest extends AuditLogFixture {
         "added     | Record 4 was not written by this node.",
         "untouched | ",
       })
+  @Tag("gate")
   void detectsTamperingWithNewestRecordWhileRunning(String tampering, @Nullable String fault)
       throws Exception {
     try (AuditLog log = open(UNLIMITED)) {

@@ -151,6 +151,7 @@ class ClusterRestoreTest {
   }
 
   @Test
+  @Tag("gate")
   void revisionsIssuedAfterTheBackupAreStaleAfterRestore() {
     State restored = STATE.restoredAt(10, 1_000);
     for (Scope scope : Scope.values()) {

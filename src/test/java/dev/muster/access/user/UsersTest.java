@@ -98,6 +98,7 @@ class UsersTest {
   }
 
   @Test
+  @Tag("gate")
   void signsInWithGeneratedPassword() {
     Users.Written written = put("jane", null, "reader");
     assertTrue(written.created());
@@ -118,6 +119,7 @@ class UsersTest {
   }
 
   @Test
+  @Tag("gate")
   void neverStoresOrLogsSecrets() {
     Users.Written written = put("jane", null);
     String password = Objects.requireNonNull(written.password());
@@ -138,6 +140,7 @@ class UsersTest {
   }
 
   @Test
+  @Tag("gate")
   void reportsSameErrorForAllFailedSignIns() {
     put("jane", PASSWORD);
     put("joe", PASSWORD);
@@ -192,6 +195,7 @@ class UsersTest {
   }
 
   @Test
+  @Tag("gate")
   void endsSessionOnSignOutDisableAndDelete() {
     put("jane", PASSWORD);
     SignIns.SignedIn here = signIn("jane", PASSWORD);
@@ -216,6 +220,7 @@ class UsersTest {
   }
 
   @Test
+  @Tag("gate")
   void expiresActiveSessionAtMaximumAge() {
     put("jane", PASSWORD);
     SignIns.SignedIn jane = signIn("jane", PASSWORD);
@@ -244,6 +249,7 @@ class UsersTest {
   }
 
   @Test
+  @Tag("gate")
   void changesPasswordAndEndsOtherSessions() {
     put("jane", PASSWORD);
     SignIns.SignedIn elsewhere = signIn("jane", PASSWORD);
@@ -271,6 +277,7 @@ class UsersTest {
         "muster123456",
         "abcabcabcabc"
       })
+  @Tag("gate")
   void rejectsWeakPasswords(String password) {
     assertRejected(ErrorCode.WEAK_PASSWORD, () -> Passwords.checkStrength("jane", password));
   }
@@ -319,6 +326,7 @@ class UsersTest {
   }
 
   @Test
+  @Tag("gate")
   void throttlesGuessesButNotKnownDevice() {
     put("jane", PASSWORD);
     SignIns.SignedIn before = signIn("jane", PASSWORD);

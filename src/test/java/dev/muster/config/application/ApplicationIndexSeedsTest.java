@@ -88,6 +88,12 @@ class ApplicationIndexSeedsTest {
   private int regressions;
 
   @Test
+  @Tag("gate")
+  void agreesWithFullRecomputationForTheFirstSeed() {
+    runSeeds(1);
+  }
+
+  @Test
   void agreesWithFullRecomputation() {
     runSeeds(15);
   }

@@ -42,8 +42,18 @@ class SpringDifferentialTest {
   @TempDir Path repositories;
 
   @Test
+  @Tag("gate")
+  void anApplicationSeesTheSameValuesForTheFirstSeeds() throws IOException {
+    assertSameValues(20);
+  }
+
+  @Test
   void anApplicationSeesTheSameValues() throws IOException {
-    for (int seed = 0; seed < RandomFiles.seeds(); seed++) {
+    assertSameValues(RandomFiles.seeds());
+  }
+
+  private void assertSameValues(int seeds) throws IOException {
+    for (int seed = 0; seed < seeds; seed++) {
       RandomFiles random = new RandomFiles(seed);
       Map<String, String> files = repository(random);
       List<String> profiles = random.sample(PROFILES, 0, 2);

@@ -29,6 +29,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -48,10 +49,16 @@ class ClaimsRandomTest {
 
   static List<Long> seeds() {
     List<Long> seeds = new ArrayList<>();
-    for (long seed = 1; seed <= 150; seed++) {
+    for (long seed = 2; seed <= 150; seed++) {
       seeds.add(seed);
     }
     return seeds;
+  }
+
+  @Test
+  @Tag("gate")
+  void preservesInvariantsForTheFirstSeed() {
+    preservesInvariants(1);
   }
 
   @ParameterizedTest

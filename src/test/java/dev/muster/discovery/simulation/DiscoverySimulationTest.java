@@ -36,6 +36,13 @@ class DiscoverySimulationTest {
   }
 
   @Test
+  @Tag("gate")
+  void everyCheckerHoldsForTheFirstSeed() {
+    assertNoViolation(EVERY_CLIENT, 1);
+    assertOutageStaysVisible(FIRST_SEED);
+  }
+
+  @Test
   void everyCheckerHoldsWithEveryClient() {
     assertHolds(EVERY_CLIENT, FEW_SEEDS);
   }
@@ -85,11 +92,7 @@ class DiscoverySimulationTest {
 
   @Test
   void anOutageStaysVisibleAndOrdinaryWorkPagesNobody() {
-    for (long seed : seeds().toArray()) {
-      OutageChecker checker = new ServiceLives(seed, Fault.NONE).run().checker;
-      assertEquals(Map.of(), checker.violations, "seed " + seed);
-      assertTrue(checker.stepsWithALostService > 0, "seed " + seed);
-    }
+    seeds().forEach(DiscoverySimulationTest::assertOutageStaysVisible);
   }
 
   @Test
@@ -102,7 +105,23 @@ class DiscoverySimulationTest {
     assertViolates(Fault.STOPS_KILL, OutageChecker.NO_PAGE);
   }
 
+  private static void assertOutageStaysVisible(long seed) {
+    OutageChecker checker = new ServiceLives(seed, Fault.NONE).run().checker;
+    assertEquals(Map.of(), checker.violations, "seed " + seed);
+    assertTrue(checker.stepsWithALostService > 0, "seed " + seed);
+  }
+
+  /** Also checks that few ids are exempt from recovery, which only several seeds together show. */
   private static void assertHolds(Options options, int seeds) {
+    Map<String, Integer> counts = assertNoViolation(options, seeds);
+    assertTrue(
+        counts.get("ids that must recover")
+            > 2 * counts.getOrDefault("ids that a stranger has touched", 0),
+        () -> "too many ids are exempt: " + counts);
+  }
+
+  /** Returns how often each event has happened in all seeds. */
+  private static Map<String, Integer> assertNoViolation(Options options, int seeds) {
     Map<String, Integer> counts = new TreeMap<>();
     seeds()
         .limit(seeds)
@@ -120,10 +139,7 @@ class DiscoverySimulationTest {
             "steps with a failed target")) {
       assertTrue(counts.getOrDefault(event, 0) >= seeds, () -> "too few " + event + ": " + counts);
     }
-    assertTrue(
-        counts.get("ids that must recover")
-            > 2 * counts.getOrDefault("ids that a stranger has touched", 0),
-        () -> "too many ids are exempt: " + counts);
+    return counts;
   }
 
   private static void assertViolates(Options options, String checker) {

@@ -91,6 +91,12 @@ class DifferentialTest {
         LongStream.range(from, from + count), LongStream.of(System.nanoTime()));
   }
 
+  @Test
+  @Tag("gate")
+  void respondsLikeZooKeeperForTheFirstSeed() {
+    respondsLikeZooKeeper(1);
+  }
+
   @ParameterizedTest(name = "seed {0}")
   @MethodSource("seeds")
   void respondsLikeZooKeeper(long seed) {
@@ -124,6 +130,7 @@ class DifferentialTest {
   @ParameterizedTest
   @ValueSource(strings = {"/config", "/services", "/history"})
   @Order(1) // Other tests leave nodes there.
+  @Tag("gate")
   void enforcesTheAclOfPathsThatMusterAlsoUses(String root) throws Exception {
     for (ProtocolServer server : List.of(zookeeper, underTest)) {
       ZooKeeper owner = connect(server);
@@ -174,6 +181,7 @@ class DifferentialTest {
   }
 
   @Test
+  @Tag("gate")
   void handshakesLikeZooKeeper() throws IOException {
     assertEquals(HandshakeCases.run(zookeeper), HandshakeCases.run(underTest));
   }
@@ -253,6 +261,7 @@ class DifferentialTest {
   }
 
   @Test
+  @Tag("gate")
   void multiChecksTheAclOfARecreatedNode() throws Exception {
     assertOnBothServers(
         Code.NOAUTH,

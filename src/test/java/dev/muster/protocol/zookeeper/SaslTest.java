@@ -164,6 +164,7 @@ class SaslTest {
 
   @ParameterizedTest
   @MethodSource("servers")
+  @Tag("gate")
   void creatorAclAdmitsOnlyTheOwnerAndSuperUsers(String server) throws Exception {
     ZooKeeper kafka = login(server, "kafka");
     String path = createPrivate(kafka, "/config");

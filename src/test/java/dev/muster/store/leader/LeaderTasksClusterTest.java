@@ -73,6 +73,7 @@ class LeaderTasksClusterTest {
   }
 
   @Test
+  @Tag("gate")
   void expiresOnlyUnrenewedSessionsAcrossLeaderChange() throws Exception {
     if (!runExpiryScenario(
         2_000)) { // A pause of this machine can legitimately exceed the short TTL.

@@ -46,6 +46,7 @@ class PartitionedRenewalsTest {
 
   @ParameterizedTest(name = "leader: {0}")
   @ValueSource(booleans = {false, true})
+  @Tag("gate")
   void theSessionOutlivesEveryAcknowledgedRenewal(boolean onLeader) throws Exception {
     LoopbackMembers.bootstrap(LoopbackMembers.three(directory).values(), this::start);
     Await.until("a leader", () -> members.stream().anyMatch(m -> m.store.status().isLeader()));

@@ -64,6 +64,7 @@ class RaftStoreTest {
   }
 
   @Test
+  @Tag("gate")
   void singleNodeKeepsDataAcrossRestart() throws Exception {
     RaftConfig config = RaftConfig.single("n1", directory.resolve("n1"));
     RaftStore before = start(config);
@@ -85,6 +86,7 @@ class RaftStoreTest {
   }
 
   @Test
+  @Tag("gate")
   void recoversSameStateFromSnapshotAndLog() throws Exception {
     RaftConfig config = RaftConfig.single("n1", directory.resolve("n1"));
     RaftStore before = start(config);
@@ -167,6 +169,7 @@ class RaftStoreTest {
   }
 
   @Test
+  @Tag("gate")
   void readsWriteAcknowledgedByAnotherNode() throws Exception {
     startThree();
     for (int i = 0; i < 50; i++) {
@@ -202,6 +205,7 @@ class RaftStoreTest {
 
   /** The leader cannot step down, so only the quorum's confirmation prevents a stale read. */
   @Test
+  @Tag("gate")
   void deposedLeaderWithStalledRaftThreadServesNoRead() throws Exception {
     timeout = Duration.ofSeconds(1);
     startThree();

@@ -68,6 +68,7 @@ class TlsRaftChannelTest {
   }
 
   @Test
+  @Tag("gate")
   void rejectsNodesWithoutTrustedCertificate() throws Exception {
     TestAuthority another = new TestAuthority("members"); // Same name, different key.
     for (MemberTlsFiles files :

@@ -44,6 +44,7 @@ class RestartRuleTest extends SupervisedFleet {
   }
 
   @Test
+  @Tag("gate")
   void aLaptopIsNoSpareAndASingleProcessNeedsItsOwnConsent() {
     deploy(1, "cart");
     fleet.start(fleet.create("cart", Style.OWN).asReader());
@@ -149,6 +150,7 @@ class RestartRuleTest extends SupervisedFleet {
   }
 
   @Test
+  @Tag("gate")
   void theLastWellProcessWaitsForASpare() {
     deploy(2, "cart");
     isUnready = pod -> pod.slot == 1;
@@ -214,6 +216,7 @@ class RestartRuleTest extends SupervisedFleet {
 
   @ParameterizedTest
   @ValueSource(booleans = {true, false})
+  @Tag("gate")
   void noTimeoutFreesThePermit(boolean comesLate) {
     deploy(3, "cart");
     isSupervising = false;

@@ -217,6 +217,7 @@ class RestartedChangeTest extends SupervisedFleet {
   }
 
   @Test
+  @Tag("gate")
   void aStepWaitsForItsShareAndAnAbortUndoesIt() {
     deploy(8, "cart");
     Predicate<Pod> change = commit("cart.yml");
@@ -231,6 +232,7 @@ class RestartedChangeTest extends SupervisedFleet {
 
   @ParameterizedTest
   @EnumSource(Symptom.class)
+  @Tag("gate")
   void aBadDirectWriteStopsAtOneProcessUntilItsRollback(Symptom symptom) {
     deploy(3, "cart");
     Predicate<Pod> bad = write("cart.yml");

@@ -55,8 +55,14 @@ class RunModelTest extends SupervisedFleet {
   private final Set<Pod> wereReady = new HashSet<>();
   private final Set<Phase> phases = EnumSet.noneOf(Phase.class);
 
+  @Test
+  @Tag("gate")
+  void phasesAndEndingsMatchTheTruthInOneTrial() {
+    phasesAndEndingsMatchTheTruth(Style.OWN, true, 2);
+  }
+
   @ParameterizedTest
-  @CsvSource({"OWN,false,1", "OWN,true,2", "OWN,true,3", "JOB,false,4", "JOB,true,5"})
+  @CsvSource({"OWN,false,1", "OWN,true,3", "JOB,false,4", "JOB,true,5"})
   void phasesAndEndingsMatchTheTruth(Style style, boolean hasTrial, long seed) {
     var random = new Random(new SplittableRandom(seed).nextLong());
     deploy(style, 6, "cart");

@@ -109,6 +109,14 @@ class TrialSimulationTest {
   }
 
   @Test
+  @Tag("gate")
+  @Timeout(value = 30, unit = TimeUnit.MINUTES)
+  void badChangesDoNotPassWithTheFirstSeed() {
+    simulate(1, TrialSimulation.PLAN, TrialSimulation::runBadChanges);
+    assertNoWrongVerdict();
+  }
+
+  @Test
   @Timeout(value = 30, unit = TimeUnit.MINUTES)
   void requestsAloneHaltAChangeThatFailsAFifthOfThem() {
     simulate(

@@ -58,6 +58,7 @@ class SlowClusterTest {
 
   @ParameterizedTest
   @MethodSource("disks")
+  @Tag("gate")
   void replacesAPausedLeaderInOneTerm(String disks) throws Exception {
     start(disks);
     for (int i = 0; i < 4; i++) {
@@ -112,6 +113,7 @@ class SlowClusterTest {
   }
 
   @Test
+  @Tag("gate")
   void replacesALeaderWhoseDiskHangs() throws Exception {
     start("0 0 0");
     long term = term();
@@ -121,6 +123,7 @@ class SlowClusterTest {
   }
 
   @Test
+  @Tag("gate")
   void replacesALeaderThatIsHeardByOneFollowerAndHearsOnlyTheOther() throws Exception {
     start("0 0 0");
     long term = term();
@@ -130,6 +133,7 @@ class SlowClusterTest {
   }
 
   @Test
+  @Tag("gate")
   void doesNotElectAMemberThatReachesOnlyTheCoordinator() throws Exception {
     start("0 0 70 70 0");
     long term = term();

@@ -85,6 +85,7 @@ class CrashTest {
   }
 
   @Test
+  @Tag("gate")
   void recoversFromTornAppend() throws Exception {
     assertKeepsAcknowledgedEntries(
         (segment, at) -> {
@@ -96,6 +97,7 @@ class CrashTest {
   }
 
   @Test
+  @Tag("gate")
   void recoversFromTruncatedFile() throws Exception {
     assertKeepsAcknowledgedEntries(
         (segment, at) -> {
@@ -108,6 +110,7 @@ class CrashTest {
   }
 
   @Test
+  @Tag("gate")
   void recoversFromReorderedPageWrites() throws Exception {
     assertKeepsAcknowledgedEntries(
         (segment, at) -> {
@@ -119,6 +122,7 @@ class CrashTest {
   }
 
   @Test
+  @Tag("gate")
   void recoversFromGarbageInLastAppend() throws Exception {
     assertKeepsAcknowledgedEntries(
         (segment, at) -> {
@@ -158,6 +162,7 @@ class CrashTest {
   }
 
   @Test
+  @Tag("gate")
   void rejectsTornTailBelowCommitIndex() throws Exception {
     try (DurableLog log = DurableLog.open(origin, SMALL)) {
       log.commitIndex(71 + SINGLE_APPENDS);
@@ -173,6 +178,7 @@ class CrashTest {
   }
 
   @Test
+  @Tag("gate")
   void rejectsMissingFiles() throws Exception {
     for (String name : new String[] {"vote", "commit"}) {
       LogTesting.copy(origin, copy);
@@ -192,6 +198,7 @@ class CrashTest {
   }
 
   @Test
+  @Tag("gate")
   void rejectsSegmentOfAnotherLog() throws Exception {
     LogTesting.copy(origin, copy);
     Path other = temporary.resolve("other");
@@ -206,6 +213,7 @@ class CrashTest {
   }
 
   @Test
+  @Tag("gate")
   void rejectsSwappedRecords() throws Exception {
     LogTesting.copy(origin, copy);
     Path segment = lastSegment();
@@ -220,6 +228,7 @@ class CrashTest {
 
   /** The record is intact and has the right index, so only the checksum chain exposes it. */
   @Test
+  @Tag("gate")
   void rejectsRecordOfAnotherLog() throws Exception {
     LogTesting.copy(origin, copy);
     Path other = temporary.resolve("other");

@@ -14,6 +14,7 @@ import org.jgroups.protocols.raft.LogEntries;
 import org.jgroups.protocols.raft.LogEntry;
 import org.jgroups.util.UUID;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -34,8 +35,14 @@ class LogModelTest {
   private long snapshotTerm;
   private byte[] snapshot = new byte[0];
 
+  @Test
+  @Tag("gate")
+  void logAndModelAgreeForTheFirstSeed() throws Exception {
+    logAndModelAgree(1);
+  }
+
   @ParameterizedTest
-  @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 8})
+  @ValueSource(longs = {2, 3, 4, 5, 6, 7, 8})
   void logAndModelAgree(long seed) throws Exception {
     Random random = new Random(seed);
     DurableLog log = DurableLog.open(directory, SMALL);
