@@ -43,13 +43,6 @@ public final class Limits {
 
   public static final int ITEM_NAME_SEGMENTS_SURE = ApiPaths.SAFE_NAME_SEGMENTS_MAX;
 
-  /**
-   * Has no effect.
-   *
-   * @deprecated the client sends its queued reports in one request
-   */
-  @Deprecated public static final int REPORTS_AT_ONCE_MAX = 8;
-
   /** The delay before retrying an unacknowledged delivery report. */
   public static final long REPORT_AGAIN_MILLIS = 10_000;
 
