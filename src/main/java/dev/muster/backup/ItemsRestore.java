@@ -9,7 +9,6 @@ import dev.muster.config.secret.SecretException;
 import dev.muster.config.secret.Secrets;
 import dev.muster.config.transfer.Bundle;
 import dev.muster.store.core.Bytes;
-import dev.muster.store.core.Feature;
 import dev.muster.store.core.Node;
 import dev.muster.store.core.State;
 import java.util.List;
@@ -69,9 +68,7 @@ public final class ItemsRestore {
             ? secrets.decrypt(state, namespace, name, stored.data())
             : stored.data();
     Content current =
-        state.settings().has(Feature.SAFE_DEFAULTS)
-            ? stored
-            : EarlierCharsets.declare(name, stored, plain);
+        state.settings().declaresCharsets() ? stored : EarlierCharsets.declare(name, stored, plain);
     return new Bundle.Item(
         name, current.withData(plain, false), ItemMetadata.of(node.attributes()));
   }

@@ -71,9 +71,6 @@ public class WebhookUrls implements PendingEncryption {
 
   @Override
   public Stream<Rewrite> find(State state, long cleanRevision) {
-    if (!Credentials.isUnderstood(state)) {
-      return Stream.empty();
-    }
     return state.tree().children(NamespaceNodes.WEBHOOKS).entrySet().stream()
         .filter(namespace -> namespace.getValue().stat().subtreeRevision() > cleanRevision)
         .flatMap(namespace -> Webhook.list(state, namespace.getKey()).stream())

@@ -46,9 +46,6 @@ class DormantUrls implements PendingEncryption {
 
   @Override
   public Stream<Rewrite> find(State state, long cleanRevision) {
-    if (!Credentials.isUnderstood(state)) {
-      return Stream.empty();
-    }
     return state.tree().children(StandbyNodes.ALL).entrySet().stream()
         .filter(namespace -> namespace.getValue().stat().subtreeRevision() > cleanRevision)
         .map(namespace -> new StandbyRecord(state, namespace.getKey()))

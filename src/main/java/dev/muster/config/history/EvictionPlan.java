@@ -6,7 +6,6 @@ import dev.muster.store.core.Guard;
 import dev.muster.store.core.Node;
 import dev.muster.store.core.Path;
 import dev.muster.store.core.State;
-import dev.muster.store.namespace.NamespaceNodes;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.Iterator;
@@ -78,10 +77,7 @@ final class EvictionPlan {
   /** Scans all histories, which takes time in proportion to the number of releases. */
   EvictionPlan(State state) {
     for (Map.Entry<String, Node> entry : state.tree().children(Releases.ALL).entrySet()) {
-      // HistoryReaper removes the histories of a deleted namespace.
-      if (NamespaceNodes.exists(state, entry.getKey())) {
-        scan(Releases.path(entry.getKey()), entry.getValue());
-      }
+      scan(Releases.path(entry.getKey()), entry.getValue());
     }
   }
 

@@ -23,8 +23,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A leader task that applies {@link Retention} to idle and deleted items. It scans all histories
- * once a minute, spread over ticks. A deleted namespace's histories are removed right away, in
- * batches because they may be too large for one revision.
+ * once a minute, spread over ticks.
  */
 public final class HistoryReaper implements LeaderTask {
   static final long PASS_INTERVAL_MILLIS = 60_000;
@@ -39,9 +38,6 @@ public final class HistoryReaper implements LeaderTask {
 
   /** Releases deleted from one history per transaction. The next pass deletes more. */
   static final int RELEASE_BATCH_MAX = 100;
-
-  /** Nodes of a deleted namespace removed per transaction. The next tick removes more. */
-  static final int ORPHAN_BATCH_MAX = 2_000;
 
   private final ReplicatedStore store;
   private final ClusterClock clock;
@@ -58,9 +54,6 @@ public final class HistoryReaper implements LeaderTask {
   private String resumeHistory = "";
   private int scanned;
 
-  /** The revision of the namespace list at the last check that found no orphaned histories. */
-  private long orphanFreeRevision;
-
   public HistoryReaper(ReplicatedStore store, ClusterClock clock) {
     this.store = store;
     this.clock = clock;
@@ -70,7 +63,6 @@ public final class HistoryReaper implements LeaderTask {
   public synchronized void begin(LeaderTerm newTerm) {
     leaderTerm = newTerm;
     nextPassMillis = 0;
-    orphanFreeRevision = -1;
     resumeAt("", "");
     inFlight.clear();
   }
@@ -82,58 +74,16 @@ public final class HistoryReaper implements LeaderTask {
 
   @Override
   public synchronized void tick(long termMillis) {
-    State state = store.local();
-    Node all = state.tree().find(Releases.ALL);
-    if (all != null) {
-      removeOrphans(state, all);
-    }
     if (termMillis < nextPassMillis) {
       return;
     }
+    State state = store.local();
+    Node all = state.tree().find(Releases.ALL);
     scanned = 0;
     if (all == null || scan(state, all)) {
       resumeAt("", "");
       nextPassMillis = termMillis + PASS_INTERVAL_MILLIS;
     }
-  }
-
-  private void removeOrphans(State state, Node all) {
-    long revision = state.tree().subtreeRevision(NamespaceNodes.ALL);
-    if (revision == orphanFreeRevision) {
-      return;
-    }
-    boolean clean = true;
-    for (Map.Entry<String, Node> entry : all.children().entrySet()) {
-      Path path = Releases.path(entry.getKey());
-      if (!NamespaceNodes.exists(state, entry.getKey())) {
-        clean = false;
-        if (inFlight.size() < IN_FLIGHT_MAX && !inFlight.contains(path)) {
-          propose(path, orphanRemoval(entry.getKey(), path, entry.getValue()));
-        }
-      }
-    }
-    if (clean) {
-      orphanFreeRevision = revision;
-    }
-  }
-
-  /** Returns a command that removes the next batch. A deleted namespace has no other writers. */
-  private Command orphanRemoval(String name, Path path, Node histories) {
-    List<Guard> guards = List.of(leaderTerm.fence(), new Guard.Absent(NamespaceNodes.path(name)));
-    if (histories.subtreeNodes() <= ORPHAN_BATCH_MAX) {
-      return new Command.Transact(guards, List.of(new Change.DeleteSubtree(path)));
-    }
-    List<Change> changes = new ArrayList<>();
-    long nodes = 0;
-    for (Map.Entry<String, Node> resumeHistory : histories.children().entrySet()) {
-      nodes += resumeHistory.getValue().subtreeNodes();
-      if (!changes.isEmpty()
-          && (nodes > ORPHAN_BATCH_MAX || changes.size() == Limits.BATCH_CHANGES_MAX)) {
-        break;
-      }
-      changes.add(new Change.DeleteSubtree(path.child(resumeHistory.getKey())));
-    }
-    return new Command.Transact(guards, changes);
   }
 
   private void resumeAt(String nextNamespace, String nextHistory) {

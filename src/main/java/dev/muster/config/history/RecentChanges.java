@@ -6,7 +6,6 @@ import dev.muster.config.item.Publication;
 import dev.muster.store.core.Node;
 import dev.muster.store.core.Path;
 import dev.muster.store.core.State;
-import dev.muster.store.namespace.NamespaceNodes;
 import dev.muster.store.namespace.Segments;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -73,7 +72,7 @@ public final class RecentChanges {
     return namespace == null ? Releases.ALL : Releases.path(namespace);
   }
 
-  /** Returns a page, excluding the leftovers of deleted namespaces. */
+  /** Returns a page of all items. */
   public static Page page(State state, Selection selection) {
     return page(state, selection, (namespace, item) -> true);
   }
@@ -149,7 +148,6 @@ public final class RecentChanges {
   private static List<Map.Entry<String, Node>> namespaces(State state, @Nullable String only) {
     return ListPage.childrenAfter(state.tree().find(Releases.ALL), "")
         .filter(entry -> only == null || only.equals(entry.getKey()))
-        .filter(entry -> NamespaceNodes.exists(state, entry.getKey()))
         .sorted(Comparator.comparingLong(entry -> -entry.getValue().stat().subtreeRevision()))
         .toList();
   }

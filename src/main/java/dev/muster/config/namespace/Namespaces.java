@@ -36,7 +36,6 @@ import dev.muster.config.write.Preconditions;
 import dev.muster.error.ErrorCode;
 import dev.muster.store.core.Bytes;
 import dev.muster.store.core.Change;
-import dev.muster.store.core.Feature;
 import dev.muster.store.core.Guard;
 import dev.muster.store.core.Limits;
 import dev.muster.store.core.Node;
@@ -52,7 +51,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.pcollections.PSortedMap;
 import org.pcollections.TreePMap;
@@ -187,15 +185,6 @@ public class Namespaces {
       RequiredCanary.validateSetting(attributes);
     }
     if (existing == null) {
-      Node leftoverHistory = state.tree().find(Releases.path(name));
-      if (leftoverHistory != null) {
-        throw new Rejected(
-                ErrorCode.NAMESPACE_NOT_GONE,
-                "The history of the deleted namespace '%s' is still being removed (%d nodes left). Retry in a few seconds."
-                    .formatted(name, leftoverHistory.subtreeNodes()),
-                leftoverHistory.subtreeNodes())
-            .toException();
-      }
       List<Guard> guards = new ArrayList<>();
       List<Change> changes = new ArrayList<>();
       for (Path branch : List.of(configs(name), services(name))) {
@@ -239,11 +228,6 @@ public class Namespaces {
    * Deletes a namespace with its schemas, histories and data keys in one revision. No client reads
    * a part of it, and a crash leaves all of it or nothing.
    *
-   * <p>Until {@link Feature#SAFE_DEFAULTS} is enabled, a revision deletes at most {@link
-   * Limits#SUBTREE_DELETE_NODES_MAX} nodes. Histories that exceed this are left to {@code
-   * HistoryReaper}: they are hidden, and the name cannot be reused until they are gone. If the rest
-   * exceeds it, nothing is deleted.
-   *
    * @param force whether to delete the contents too. Otherwise the namespace must be empty and have
    *     no restorable items
    */
@@ -275,7 +259,7 @@ public class Namespaces {
             "Namespace '%s' is not empty: %s has %d nodes. Delete them first, or use ?force=true."
                 .formatted(name, branch, contents));
       }
-      changes.add(force ? deletion(state, branch) : new Change.Delete(branch));
+      changes.add(force ? new Change.Drop(branch) : new Change.Delete(branch));
     }
     long restorable = countChildren(state, Releases.path(name));
     if (!force && restorable > 0) {
@@ -305,54 +289,29 @@ public class Namespaces {
     guards.add(new Guard.Modified(path, existing.stat().modifiedRevision()));
     deleteCoordination(state, name, force, guards, changes);
     List<Path> relatedBranches =
-        new ArrayList<>(
-            List.of(
-                Schemas.path(name),
-                Rollouts.path(name),
-                MetricServer.path(name),
-                DataKeys.of(name),
-                source(name),
-                webhooks(name),
-                NamespaceNodes.processes(name),
-                Restarts.path(name),
-                NamespaceNodes.reads(name),
-                ChangeRecord.path(name),
-                LostHistories.path(name),
-                ChangeRequest.path(name)));
-    long nodes =
-        Stream.concat(
-                relatedBranches.stream(),
-                Stream.of(configs(name), services(name), coordination(name), Releases.path(name)))
-            .mapToLong(branch -> countNodes(state, branch))
-            .sum();
-    long historyNodes = countNodes(state, Releases.path(name));
-    boolean canDrop = state.settings().has(Feature.SAFE_DEFAULTS);
-    if (!canDrop && nodes - historyNodes > Limits.SUBTREE_DELETE_NODES_MAX) {
-      throw new Rejected(
-              ErrorCode.SUBTREE_TOO_LARGE,
-              "Namespace '%s' is too large to delete until all members of the cluster are upgraded."
-                  .formatted(name),
-              nodes - historyNodes)
-          .toException();
-    }
-    if (canDrop || 1 + nodes <= Limits.SUBTREE_DELETE_NODES_MAX) {
-      relatedBranches.add(Releases.path(name));
-    }
+        List.of(
+            Schemas.path(name),
+            Rollouts.path(name),
+            MetricServer.path(name),
+            DataKeys.of(name),
+            source(name),
+            webhooks(name),
+            NamespaceNodes.processes(name),
+            Restarts.path(name),
+            NamespaceNodes.reads(name),
+            ChangeRecord.path(name),
+            LostHistories.path(name),
+            ChangeRequest.path(name),
+            Releases.path(name));
     for (Path branch : relatedBranches) {
       if (state.tree().find(branch) == null) {
         guards.add(new Guard.Absent(branch)); // A concurrent write must not leave an orphan.
       } else {
-        changes.add(deletion(state, branch));
+        changes.add(new Change.Drop(branch));
       }
     }
     changes.add(new Change.Delete(path));
     return PlannedWrite.deletion(guards, changes);
-  }
-
-  private static Change deletion(State state, Path branch) {
-    return state.settings().has(Feature.SAFE_DEFAULTS)
-        ? new Change.Drop(branch)
-        : new Change.DeleteSubtree(branch);
   }
 
   private static RuntimeException notEmpty(long count, String detail) {
@@ -383,15 +342,10 @@ public class Namespaces {
     if (!force) {
       guards.add(new Guard.Unchanged(branch, node.stat().subtreeRevision()));
     }
-    changes.add(deletion(state, branch));
+    changes.add(new Change.Drop(branch));
   }
 
   private static long countChildren(State state, Path branch) {
     return state.tree().children(branch).size();
-  }
-
-  private static long countNodes(State state, Path branch) {
-    Node node = state.tree().find(branch);
-    return node == null ? 0 : node.subtreeNodes();
   }
 }

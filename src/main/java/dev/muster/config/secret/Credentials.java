@@ -3,7 +3,6 @@ package dev.muster.config.secret;
 import dev.muster.error.ErrorCode;
 import dev.muster.store.core.Bytes;
 import dev.muster.store.core.Change;
-import dev.muster.store.core.Feature;
 import dev.muster.store.core.Guard;
 import dev.muster.store.core.State;
 import jakarta.inject.Singleton;
@@ -30,13 +29,7 @@ public class Credentials {
    * then fails, and the client tries another node.
    */
   public boolean encryptsByDefault(State state, String namespace) {
-    return isUnderstood(state)
-        && (!state.tree().children(DataKeys.of(namespace)).isEmpty() || secrets.hasMasterKey());
-  }
-
-  /** Returns whether all members can read what {@link #encryptsByDefault} leads to. */
-  public static boolean isUnderstood(State state) {
-    return state.settings().has(Feature.SAFE_DEFAULTS);
+    return !state.tree().children(DataKeys.of(namespace)).isEmpty() || secrets.hasMasterKey();
   }
 
   /**

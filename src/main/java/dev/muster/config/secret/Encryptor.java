@@ -3,7 +3,6 @@ package dev.muster.config.secret;
 import dev.muster.config.secret.PendingEncryption.Rewrite;
 import dev.muster.store.core.Change;
 import dev.muster.store.core.Command;
-import dev.muster.store.core.Feature;
 import dev.muster.store.core.Guard;
 import dev.muster.store.core.Reply;
 import dev.muster.store.core.State;
@@ -31,10 +30,8 @@ public final class Encryptor {
   private final MasterKeys masterKeys;
   private final List<PendingEncryption> kinds;
 
-  /** The last state in which nothing was pending. */
-  private Clean clean = new Clean(0, false);
-
-  private record Clean(long revision, boolean hasNewestFeature) {}
+  /** The revision of the last state in which nothing was pending. */
+  private long cleanRevision;
 
   public Encryptor(ReplicatedStore store, MasterKeys masterKeys, List<PendingEncryption> kinds) {
     this.store = store;
@@ -77,11 +74,10 @@ public final class Encryptor {
   }
 
   private List<Rewrite> findPending(State state) {
-    boolean hasNewestFeature = state.settings().has(Feature.NEWEST);
-    long since = hasNewestFeature == clean.hasNewestFeature ? clean.revision : 0;
-    List<Rewrite> pending = kinds.stream().flatMap(kind -> kind.find(state, since)).toList();
+    List<Rewrite> pending =
+        kinds.stream().flatMap(kind -> kind.find(state, cleanRevision)).toList();
     if (pending.isEmpty()) {
-      clean = new Clean(state.revision(), hasNewestFeature);
+      cleanRevision = state.revision();
     }
     return pending;
   }

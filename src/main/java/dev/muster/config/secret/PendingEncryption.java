@@ -29,8 +29,7 @@ public interface PendingEncryption {
    * Returns a rewrite for each record that still has plain text. The leader asks every second, so
    * this must be cheap if little has changed.
    *
-   * @param cleanRevision the revision of an earlier state in which nothing was pending, or 0. It is
-   *     0 again after a feature has been enabled
+   * @param cleanRevision the revision of an earlier state in which nothing was pending, or 0
    */
   Stream<Rewrite> find(State state, long cleanRevision);
 }

@@ -11,7 +11,6 @@ import dev.muster.discovery.instance.InstanceStatus.ProtectionScope;
 import dev.muster.discovery.instance.Safeguards;
 import dev.muster.discovery.protection.ExpiredLease.OwnedInstance;
 import dev.muster.store.core.Change;
-import dev.muster.store.core.Feature;
 import dev.muster.store.core.Node;
 import dev.muster.store.core.Path;
 import dev.muster.store.core.Session;
@@ -212,7 +211,7 @@ final class LeaseStatusWriter {
           continue;
         }
         HealthResult result =
-            leaseResult(instance.key(), node, Health.CRITICAL, expiryOutput(lease, state));
+            leaseResult(instance.key(), node, Health.CRITICAL, expiryOutput(lease));
         (scope == null ? unprotected : byScope.computeIfAbsent(scope, each -> new ArrayList<>()))
             .add(result);
         if (scope != null) {
@@ -237,11 +236,8 @@ final class LeaseStatusWriter {
     }
   }
 
-  /** A member of 0.9.0 recognizes an expiry only by its own wording. */
-  private static String expiryOutput(ExpiredLease lease, State state) {
-    String wording =
-        state.settings().has(Feature.SAFE_DEFAULTS) ? "no heartbeat for " : "not heard of for ";
-    return wording + lease.ttlMillis / 1_000 + " s";
+  private static String expiryOutput(ExpiredLease lease) {
+    return "no heartbeat for " + lease.ttlMillis / 1_000 + " s";
   }
 
   private static boolean isExpiryStored(Node node, @Nullable ProtectionScope scope) {

@@ -95,9 +95,6 @@ public final class CheckEncryption implements PendingEncryption {
 
   @Override
   public Stream<Rewrite> find(State state, long cleanRevision) {
-    if (!Credentials.isUnderstood(state)) {
-      return Stream.empty();
-    }
     return changed(state.tree().children(InstanceKey.SERVICES), cleanRevision)
         .flatMap(
             namespace -> findIn(state, namespace.getKey(), namespace.getValue(), cleanRevision));

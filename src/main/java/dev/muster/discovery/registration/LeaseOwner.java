@@ -33,8 +33,8 @@ final class LeaseOwner {
   private LeaseOwner() {}
 
   /**
-   * The process that an instance has taken its id from. It is stored as its source, the revision
-   * that created it and its endpoint, separated by spaces. Only members of 0.9.0 read the revision.
+   * The process that an instance has taken its id from. It is stored as three fields that are
+   * separated by spaces: its source, one that is ignored, and its endpoint.
    *
    * @param source the address that its requests come from
    * @param endpoint the address and port that it had registered
@@ -49,8 +49,8 @@ final class LeaseOwner {
           : new Predecessor(fields[0], fields[2]);
     }
 
-    private String encode(long createdRevision) {
-      return source + " " + createdRevision + " " + endpoint;
+    private String encode() {
+      return source + " - " + endpoint;
     }
   }
 
@@ -109,7 +109,7 @@ final class LeaseOwner {
     }
     var predecessor =
         new Predecessor(source, OriginMark.endpoint(StoredInstance.of(replaced).instance()));
-    return attributes.plus(PREDECESSOR, predecessor.encode(replaced.stat().createdRevision()));
+    return attributes.plus(PREDECESSOR, predecessor.encode());
   }
 
   /**

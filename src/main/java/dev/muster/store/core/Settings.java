@@ -20,6 +20,11 @@ public record Settings(PSortedSet<Feature> features, long dataBudgetBytes, Timel
     return has(Feature.CLUSTER_CLOCK);
   }
 
+  /** Returns false for the backup of a release that guessed the charsets of its items. */
+  public boolean declaresCharsets() {
+    return has(Feature.SAFE_DEFAULTS);
+  }
+
   Settings with(Feature feature) {
     return new Settings(features.plus(feature), dataBudgetBytes, timeline);
   }

@@ -10,19 +10,14 @@ import dev.muster.config.change.DirectChanges;
 import dev.muster.config.change.NamespaceQuota;
 import dev.muster.config.item.Publication;
 import dev.muster.config.namespace.Namespaces;
-import dev.muster.error.ErrorCode;
 import dev.muster.store.core.Bytes;
 import dev.muster.store.core.Change;
 import dev.muster.store.core.Command;
-import dev.muster.store.core.Feature;
-import dev.muster.store.core.Node;
 import dev.muster.store.core.NodeLifetime;
 import dev.muster.store.core.Reply;
 import dev.muster.store.leader.LeaderTerm;
-import dev.muster.store.namespace.NamespaceNodes;
 import dev.muster.store.replicated.LocalStore;
 import dev.muster.store.replicated.write.Precondition;
-import java.util.EnumSet;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
@@ -34,13 +29,7 @@ class HistoryReaperTest {
   private long clockMillis = 1_000 * DAY;
   private long termMillis;
 
-  /** Only without this feature does a deleted namespace leave histories behind. */
-  private final LocalStore store =
-      new LocalStore(
-          () -> clockMillis,
-          Runnable::run,
-          LocalStore.emptyWith(EnumSet.complementOf(EnumSet.of(Feature.SAFE_DEFAULTS))));
-
+  private final LocalStore store = new LocalStore(() -> clockMillis, Runnable::run);
   private final Namespaces namespaces = new Namespaces(store);
   private final DirectChanges configs = new DirectChanges(store);
   private final HistoryReaper reaper = new HistoryReaper(store, () -> clockMillis);
@@ -237,72 +226,12 @@ class HistoryReaperTest {
   }
 
   @Test
-  void removesHistoriesOfDeletedNamespaceInBatches() {
-    setRetention(1_000, null, null);
-    for (int item = 0; item < 11; item++) {
-      for (int i = 0; i < 1_000; i++) {
-        put("x" + item, "" + i);
-      }
-    }
-    put("beside", "1");
-    namespaces.put("other", "", new Precondition.None()).join();
-    runScan();
-    WriteResult deleted = namespaces.delete("n", true, new Precondition.None()).join();
-    assertTrue(deleted instanceof WriteResult.Deleted, deleted.toString());
-    assertNull(NamespaceNodes.find(store.local(), "n"));
-    int ticks = 0;
-    for (long left = orphanedNodes(); left > 0; left = orphanedNodes()) {
-      WriteResult result = namespaces.put("n", "", new Precondition.None()).join();
-      assertTrue(
-          result instanceof WriteResult.Rejected rejected
-              && rejected.code() == ErrorCode.NAMESPACE_NOT_GONE
-              && Long.valueOf(left).equals(rejected.members().get("actual")),
-          result.toString());
-      reaper.tick(++termMillis);
-      assertTrue(
-          orphanedNodes() < left && left - orphanedNodes() <= HistoryReaper.ORPHAN_BATCH_MAX);
-      ticks++;
-    }
-    assertTrue(ticks > 5, "removed in only " + ticks + " batches");
-    setRetention(null, null, null);
-    put("x0", "anew");
-    assertEquals(List.of(1L), releases("x0"));
-    reaper.tick(++termMillis);
-    assertEquals(List.of(1L), releases("x0"));
-  }
-
-  @Test
-  void deletesSmallHistoriesWithTheirNamespace() {
+  void deletesHistoriesWithTheirNamespace() {
     put("x", "1");
     namespaces.delete("n", true, new Precondition.None()).join();
-    assertEquals(0, orphanedNodes());
+    assertNull(store.local().tree().find(Releases.path("n")));
     setRetention(null, null, null);
     assertEquals(List.of(), releases("x"));
-  }
-
-  @Test
-  void newLeaderRemovesOrphanedHistories() {
-    for (int item = 0; item < 100; item++) {
-      for (int i = 0; i < 100; i++) {
-        put("x" + item, "" + i);
-      }
-    }
-    namespaces.delete("n", true, new Precondition.None()).join();
-    long left = orphanedNodes();
-    assertTrue(left > 0);
-    long claim = claimLeadership();
-    reaper.tick(++termMillis);
-    assertEquals(left, orphanedNodes(), "the deposed leader removes nothing");
-    reaper.begin(new LeaderTerm(claim));
-    for (int i = 0; i < 20; i++) {
-      reaper.tick(++termMillis);
-    }
-    assertEquals(0, orphanedNodes());
-  }
-
-  private long orphanedNodes() {
-    Node histories = store.local().tree().find(Releases.path("n"));
-    return histories == null ? 0 : histories.subtreeNodes();
   }
 
   private int countDeletedItems() {

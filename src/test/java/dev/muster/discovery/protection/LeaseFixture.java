@@ -11,7 +11,6 @@ import dev.muster.discovery.instance.InstanceStatus;
 import dev.muster.store.core.Bytes;
 import dev.muster.store.core.Change;
 import dev.muster.store.core.Command;
-import dev.muster.store.core.Feature;
 import dev.muster.store.core.Node;
 import dev.muster.store.core.NodeLifetime;
 import dev.muster.store.core.Path;
@@ -21,7 +20,6 @@ import dev.muster.store.leader.LeaderTerm;
 import dev.muster.store.leader.SessionExpiry;
 import dev.muster.store.namespace.NamespaceNodes;
 import dev.muster.store.replicated.LocalStore;
-import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -48,11 +46,7 @@ public abstract class LeaseFixture {
   int terms;
 
   public LeaseFixture() {
-    this(EnumSet.allOf(Feature.class));
-  }
-
-  public LeaseFixture(Set<Feature> features) {
-    store = new LocalStore(() -> wallClockMillis, Runnable::run, LocalStore.emptyWith(features));
+    store = new LocalStore(() -> wallClockMillis, Runnable::run);
     statusWriter = new InstanceStatusWriter(store, () -> wallClockMillis);
     monitor = new LeaseMonitor(store, statusWriter, () -> wallClockMillis);
     expiry = new SessionExpiry(store, monitor);

@@ -27,9 +27,6 @@ import dev.muster.discovery.instance.InstanceKey;
 import dev.muster.discovery.instance.InstanceLimits;
 import dev.muster.discovery.instance.StoredJson;
 import dev.muster.error.ErrorCode;
-import dev.muster.store.core.Feature;
-import dev.muster.store.core.State;
-import dev.muster.store.replicated.LocalStore;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
@@ -42,7 +39,6 @@ import java.util.concurrent.Executor;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import org.pcollections.TreePMap;
 
 class CheckEncryptionTest extends RegistryFixture {
   private static final StoredJson<JsonNode> JSON = new StoredJson<>(JsonNode.class);
@@ -172,27 +168,6 @@ class CheckEncryptionTest extends RegistryFixture {
     long revision = state().revision();
     get(encrypting.register(KEY, registration));
     assertEquals(revision, state().revision());
-  }
-
-  @Test
-  void encryptsNothingThatAMemberOfTheLastReleaseWouldSendAsItIs() {
-    get(registry(MasterKeys.NONE, Runnable::run).register(KEY, checked(HEADER)));
-    var settings = LocalStore.emptyWith(Feature.RELEASED).settings();
-    State now = state();
-    State mixed =
-        new State(
-            now.applied(),
-            now.revision(),
-            now.timeMillis(),
-            now.tree(),
-            TreePMap.empty(),
-            TreePMap.empty(),
-            settings,
-            0);
-    CheckEncryption encryption = encryption(KEYS, Runnable::run);
-    Registration changed = checked(HEADER.replace('2', '3'));
-    assertEquals(changed, get(encryption.prepare(KEY, changed, mixed)).registration());
-    assertEquals(0, encryption.find(mixed, 0).count());
   }
 
   @Test

@@ -8,7 +8,6 @@ import dev.muster.discovery.instance.Health;
 import dev.muster.discovery.instance.InstanceKey;
 import dev.muster.discovery.instance.InstanceStatus;
 import dev.muster.discovery.instance.Safeguards;
-import dev.muster.store.core.Feature;
 import dev.muster.store.core.Guard;
 import dev.muster.store.core.Node;
 import dev.muster.store.replicated.ReplicatedStore;
@@ -102,11 +101,6 @@ final class CheckStatusWriter {
   void writeIfChanged(OwnedCheck check) {
     Node node = node(check);
     if (check.reporting || node == null || !node.data().equals(check.instance.stored())) {
-      return;
-    }
-    // A member of 0.9.0 may take over the check, and would never replace such a result.
-    if ((check.obstacle != null || check.instance.hasNacosCheck())
-        && !store.local().settings().has(Feature.SAFE_DEFAULTS)) {
       return;
     }
     if (check.obstacle != null) {

@@ -15,7 +15,6 @@ import dev.muster.error.ErrorCode;
 import dev.muster.store.core.Bytes;
 import dev.muster.store.core.Change;
 import dev.muster.store.core.Command;
-import dev.muster.store.core.Feature;
 import dev.muster.store.core.Limits;
 import dev.muster.store.core.NodeLifetime;
 import dev.muster.store.core.Path;
@@ -25,7 +24,6 @@ import dev.muster.store.namespace.NamespaceNodes;
 import dev.muster.store.replicated.LocalStore;
 import dev.muster.store.watch.Changes;
 import dev.muster.store.watch.Scope;
-import java.util.EnumSet;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
@@ -120,21 +118,6 @@ class NamespaceDeletionTest extends ChangeRequestFixture {
     State before = store.local();
     assertRejected(ErrorCode.NAMESPACE_NOT_EMPTY, namespaces.delete("n", false, NONE).join());
     assertEquals(before.revision(), store.local().revision());
-  }
-
-  /** A member of the previous release could not apply the deletion. */
-  @Test
-  void aLargeNamespaceStaysUntilTheUpgradeIsFinished() {
-    State start = LocalStore.emptyWith(EnumSet.complementOf(EnumSet.of(Feature.SAFE_DEFAULTS)));
-    try (var upgrading = new LocalStore(System::currentTimeMillis, Runnable::run, start)) {
-      var own = new Namespaces(upgrading);
-      own.put("n", "", NONE).join();
-      fill(upgrading, NamespaceNodes.configs("n"), MANY);
-      long revision = upgrading.local().revision();
-
-      assertRejected(ErrorCode.SUBTREE_TOO_LARGE, own.delete("n", true, NONE).join());
-      assertEquals(revision, upgrading.local().revision());
-    }
   }
 
   private static void fill(LocalStore store, Path parent, int children) {

@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.muster.config.JsonRecords;
 import dev.muster.config.WriteResult;
 import dev.muster.config.change.ChangeSet;
 import dev.muster.config.change.ItemChange;
@@ -38,7 +37,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
-import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -308,17 +306,5 @@ class RenameTest extends PipelineFixture {
     requests.revise("n", request, proposals, new Actor("ann", any -> {}), ANN).join();
     publish(request);
     assertLinked("a", "b");
-  }
-
-  /** The origin as release 0.9.0 declares it. */
-  record ReleasedOrigin(
-      Origin.Kind kind, List<Origin.GitCommit> commits, @Nullable String source) {}
-
-  @Test
-  void theLastReleaseReadsTheOriginOfARenameAsADirectWrite() {
-    Bytes stored = Bytes.utf8(Origin.DIRECT.withRenaming(new Renaming("a", "b")).encode());
-    assertEquals(
-        new ReleasedOrigin(Origin.Kind.DIRECT, List.of(), null),
-        JsonRecords.decode(stored, ReleasedOrigin.class));
   }
 }

@@ -21,7 +21,6 @@ import dev.muster.discovery.registration.Registration;
 import dev.muster.store.core.Bytes;
 import dev.muster.store.core.Change;
 import dev.muster.store.core.Command;
-import dev.muster.store.core.Feature;
 import dev.muster.store.core.Node;
 import dev.muster.store.core.NodeLifetime;
 import dev.muster.store.core.Reply;
@@ -37,7 +36,6 @@ import dev.muster.store.session.Sessions;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -80,11 +78,7 @@ abstract class CheckRunnerFixture {
       new PriorityQueue<>(Comparator.comparingLong(Timeout::atMillis));
 
   CheckRunnerFixture() {
-    this(EnumSet.allOf(Feature.class));
-  }
-
-  CheckRunnerFixture(Set<Feature> features) {
-    sharedStore = new LocalStore(() -> nowMillis, Runnable::run, LocalStore.emptyWith(features));
+    sharedStore = new LocalStore(() -> nowMillis, Runnable::run);
   }
 
   /** A node with its own view of the cluster, its runner and a record of its probes. */

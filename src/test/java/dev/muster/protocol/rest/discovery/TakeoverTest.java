@@ -79,10 +79,10 @@ class TakeoverTest {
 
   @Test
   void storesThePredecessorAsTheLastReleaseParsesIt() throws IOException {
-    String created = register(OLD, "10.0.0.1").etag.replace("\"", "");
+    register(OLD, "10.0.0.1");
     register(NEW, "10.0.0.2");
     var node = store.local().tree().find(new InstanceKey(namespace, "cart", "cart-0").path());
-    assertEquals(OLD + " " + created + " 10.0.0.1:80", node.attributes().get("predecessor"));
+    assertEquals(OLD + " - 10.0.0.1:80", node.attributes().get("predecessor"));
   }
 
   @Test
