@@ -13,7 +13,9 @@ interface Migration {
    *
    * <p>The transactions are independent of each other, and each guards what it has read. The
    * previous release must understand their result, because its members may still lead. A step whose
-   * result it would not understand returns nothing until the newest feature is enabled.
+   * result it would not understand returns nothing until the newest feature is enabled. Delete that
+   * test when the feature is released: {@link Upgrade} enables the last released feature only after
+   * the steps.
    */
   Stream<Command.Transact> pending(State state);
 }

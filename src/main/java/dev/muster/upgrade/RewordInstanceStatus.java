@@ -3,7 +3,6 @@ package dev.muster.upgrade;
 import dev.muster.discovery.instance.InstanceKey;
 import dev.muster.store.core.Change;
 import dev.muster.store.core.Command;
-import dev.muster.store.core.Feature;
 import dev.muster.store.core.Guard;
 import dev.muster.store.core.Node;
 import dev.muster.store.core.Path;
@@ -15,8 +14,7 @@ import org.pcollections.PSortedMap;
 
 /**
  * Stores two outputs in an instance's status as clients see them. Releases up to 0.9.0 reworded
- * them on every read. They also recognize an expired lease by the stored words, so this step waits
- * until none of their members is left.
+ * them on every read.
  */
 final class RewordInstanceStatus implements Migration {
   /**
@@ -34,9 +32,6 @@ final class RewordInstanceStatus implements Migration {
 
   @Override
   public Stream<Command.Transact> pending(State state) {
-    if (!state.settings().has(Feature.SAFE_DEFAULTS)) {
-      return Stream.empty();
-    }
     return InstanceKey.allServices(state).entrySet().stream()
         .flatMap(service -> pendingIn(service.getKey(), service.getValue()));
   }

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import org.jboss.logging.Logger;
 import org.jspecify.annotations.Nullable;
 
@@ -26,7 +27,7 @@ public final class Upgrade implements LeaderTask {
   private static final long RETRY_SECONDS = 5;
 
   private final ReplicatedStore store;
-  private final List<Migration> steps;
+  private final Function<State, List<Migration>> dueSteps;
   private final Executor executor;
   private volatile boolean hasFailed;
   private @Nullable LeaderTerm term;
@@ -39,12 +40,12 @@ public final class Upgrade implements LeaderTask {
    * @param executor may block
    */
   public Upgrade(ReplicatedStore store, Secrets secrets, Executor executor) {
-    this(store, Migrations.all(secrets), executor);
+    this(store, state -> Migrations.due(state, secrets), executor);
   }
 
-  Upgrade(ReplicatedStore store, List<Migration> steps, Executor executor) {
+  Upgrade(ReplicatedStore store, Function<State, List<Migration>> dueSteps, Executor executor) {
     this.store = store;
-    this.steps = steps;
+    this.dueSteps = dueSteps;
     this.executor = executor;
   }
 
@@ -81,6 +82,7 @@ public final class Upgrade implements LeaderTask {
     List<Feature> missing = missingFeatures(store.local());
     int allButLast = Math.max(0, missing.size() - 1);
     enable(missing.subList(0, allButLast));
+    List<Migration> steps = dueSteps.apply(store.local());
     // If a step fails here, the operator can still go back to the previous release.
     steps.forEach(runner::run);
     if (mayUseNewestFeature()) {
@@ -114,7 +116,7 @@ public final class Upgrade implements LeaderTask {
   }
 
   private static boolean isDone(State state) {
-    return MarkAsMigrated.isMarked(state) && missingFeatures(state).isEmpty();
+    return MarkAsMigrated.isMarked(state, Feature.NEWEST) && missingFeatures(state).isEmpty();
   }
 
   @Override

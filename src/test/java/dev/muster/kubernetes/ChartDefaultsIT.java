@@ -123,9 +123,10 @@ class ChartDefaultsIT {
     assertEquals(Set.of("muster-ca", "muster-tls", "muster-members-tls"), secrets("life").keySet());
   }
 
+  /** Up to 0.9.0, the chart's defaults had no TLS, master key or backups. */
   @Test
-  void aReleasedInstallationKeepsItsModeUntilItAdoptsTheDefaults() throws Exception {
-    String commit = Files.readString(Path.of(".ci", "released-commit")).strip();
+  void anEarlierInstallationKeepsItsModeUntilItAdoptsTheDefaults() throws Exception {
+    String commit = "e53801dc";
     Path archive = home.resolve("released.tar");
     new Program("git", home)
         .run("-c safe.directory=* archive -o %s %s k8s".formatted(archive, commit));

@@ -26,6 +26,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -145,20 +146,35 @@ class KubernetesIT {
   /** With {@code --reuse-values}, Helm ignores the new chart's defaults. */
   @Test
   void upgradesFromTheReleasedChart() throws Exception {
-    String release = Files.readString(Path.of(".ci", "released-commit")).strip();
-    Path archive = home.resolve("released.tar");
+    assertUpgradesFrom(Files.readString(Path.of(".ci", "released-commit")).strip(), _ -> {});
+  }
+
+  /** The chart of 0.9.0 lacks later values, and delays a pod's readiness in its StatefulSet. */
+  @Test
+  void upgradesFromAnEarlierChart() throws Exception {
+    assertUpgradesFrom(
+        "e53801dc",
+        pod -> pod.withObject("/containers/0/readinessProbe").put("initialDelaySeconds", 30));
+  }
+
+  private static void assertUpgradesFrom(String commit, Consumer<ObjectNode> expectedChange)
+      throws Exception {
+    Path sources = Files.createDirectory(home.resolve(commit));
+    Path archive = sources.resolve("chart.tar");
     new Program("git", home)
-        .run("-c safe.directory=* archive -o %s %s k8s".formatted(archive, release));
-    new Program("tar", home).run("-xf %s -C %s".formatted(archive, home));
+        .run("-c safe.directory=* archive -o %s %s k8s".formatted(archive, commit));
+    new Program("tar", home).run("-xf %s -C %s".formatted(archive, sources));
     String values =
         " -n shop -f src/test/resources/kubernetes/values.yaml --set " + HelmChartTest.FULL;
-    helm.run("install old " + home.resolve(CHART) + values);
-    ObjectNode expected = podSpec("shop", "muster-old");
-    expected.withObject("/containers/0/readinessProbe").put("initialDelaySeconds", 30);
+    String release = "from-" + commit.substring(0, 8);
+    String name = "muster-" + release;
+    helm.run("install " + release + " " + sources.resolve(CHART) + values);
+    ObjectNode expected = podSpec("shop", name);
+    expectedChange.accept(expected);
 
-    String upgrade = "upgrade old " + CHART;
+    String upgrade = "upgrade " + release + " " + CHART;
     helm.run(upgrade + " -n shop --reuse-values");
-    assertEquals(expected, podSpec("shop", "muster-old"));
+    assertEquals(expected, podSpec("shop", name));
 
     helm.run(
         upgrade
@@ -166,10 +182,10 @@ class KubernetesIT {
     ObjectNode changed = expected.deepCopy();
     changed.withObject("/securityContext").put("runAsUser", 7);
     changed.withObject("/containers/0/securityContext").put("readOnlyRootFilesystem", false);
-    assertEquals(changed, podSpec("shop", "muster-old"));
+    assertEquals(changed, podSpec("shop", name));
 
     helm.run(upgrade + values);
-    assertEquals(expected, podSpec("shop", "muster-old"));
+    assertEquals(expected, podSpec("shop", name));
     assertTrue(helm.fail(upgrade + values + ",fullnameOverride=new").contains("cannot rename"));
   }
 

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import dev.muster.config.secret.MasterKeys;
 import dev.muster.config.secret.Secrets;
 import dev.muster.store.core.Command;
+import dev.muster.store.core.State;
 import dev.muster.store.replicated.RejectedException;
 import dev.muster.store.replicated.ReplicatedStore;
 import java.util.List;
@@ -13,7 +14,8 @@ import java.util.List;
  * Runs the migrations for the tests of sources and regions, whose fixtures are in their packages.
  */
 public final class BacklogMigrations {
-  private static final List<Migration> STEPS = Migrations.all(new Secrets(MasterKeys.NONE));
+  private static final List<Migration> STEPS =
+      Migrations.due(State.EMPTY, new Secrets(MasterKeys.NONE));
 
   private BacklogMigrations() {}
 

@@ -181,7 +181,7 @@ class DeclareItemCharsetsTest {
   /** Returns the number of transactions, after which none may be pending. */
   private int migrate(Secrets keys) {
     int count = 0;
-    for (Migration step : Migrations.all(keys)) {
+    for (Migration step : Migrations.due(store.local(), keys)) {
       for (Command.Transact command : step.pending(store.local()).toList()) {
         assertInstanceOf(Reply.Done.class, store.submit(command).join());
         count++;

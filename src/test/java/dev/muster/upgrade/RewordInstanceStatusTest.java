@@ -2,48 +2,20 @@ package dev.muster.upgrade;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.muster.discovery.instance.InstanceStatus;
 import dev.muster.discovery.instance.InstanceStatus.HealthChange;
 import dev.muster.discovery.protection.LeaseFixture;
 import dev.muster.store.core.Change;
 import dev.muster.store.core.Command;
-import dev.muster.store.core.Feature;
 import dev.muster.store.core.Node;
 import dev.muster.store.core.Reply;
-import java.util.EnumSet;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class RewordInstanceStatusTest extends LeaseFixture {
-  RewordInstanceStatusTest() {
-    super(EnumSet.complementOf(EnumSet.of(Feature.SAFE_DEFAULTS)));
-  }
-
-  @Test
-  void anExpiryKeepsTheWordsThatTheLastReleaseParsesUntilItsMembersAreGone() {
-    register(1, 2, "600");
-    electLeader();
-    stopHeartbeats(1, 1);
-    advance(TTL + 3_000);
-    assertEquals("not heard of for 15 s", InstanceStatus.reason(node(1)));
-    assertEquals(List.of(), pending());
-
-    finishUpgrade();
-    pending().forEach(this::commit);
-    stopHeartbeats(2, 2);
-    advance(TTL + 3_000);
-
-    for (Node instance : List.of(node(1), node(2))) {
-      assertTrue(InstanceStatus.of(instance).isLeaseExpired());
-      assertEquals("no heartbeat for 15 s", InstanceStatus.reason(instance));
-    }
-    assertEquals(List.of(), pending());
-  }
-
   @ParameterizedTest
   @CsvSource(
       delimiter = '|',
@@ -52,7 +24,6 @@ class RewordInstanceStatusTest extends LeaseFixture {
         "check:rpc | more than one message came, maybe without end | the response has more than one message"
       })
   void rewordsTheOutputAndTheHistory(String component, String stored, String reworded) {
-    finishUpgrade();
     register(1, 1, "");
     storeFailure(component, stored);
     Node before = node(1);
@@ -80,7 +51,6 @@ class RewordInstanceStatusTest extends LeaseFixture {
         "heartbeat   | {\\\"lease\\\":{\\\"output\\\":\\\"not heard of for ages\\\"}}"
       })
   void leavesCurrentAndReportedTextAlone(String component, String output) {
-    finishUpgrade();
     register(1, 1, "");
     storeFailure(component, output);
     assertEquals(List.of(), pending());
@@ -88,7 +58,6 @@ class RewordInstanceStatusTest extends LeaseFixture {
 
   @Test
   void doesNotOverwriteANewerStatus() {
-    finishUpgrade();
     register(1, 1, "");
     storeFailure("lease", "not heard of for 15 s");
     Command stale = pending().get(0);
@@ -114,10 +83,6 @@ class RewordInstanceStatusTest extends LeaseFixture {
     commit(
         new Command.Transact(
             List.of(), List.of(new Change.SetAttributes(PATH.child("i1"), attributes))));
-  }
-
-  private void finishUpgrade() {
-    commit(new Command.EnableFeature(Feature.SAFE_DEFAULTS));
   }
 
   private List<Command.Transact> pending() {

@@ -215,7 +215,7 @@ class UpgradeTest {
             return new ClusterStatus("n1", "n1", 1, 0, 0, 0, 0, true, List.of(other));
           }
         };
-    return new Upgrade(leader, List.of(step), Runnable::run);
+    return new Upgrade(leader, _ -> List.of(step), Runnable::run);
   }
 
   private LeaderTerm claim() {

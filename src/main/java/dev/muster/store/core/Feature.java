@@ -97,17 +97,20 @@ public enum Feature {
   LARGE_CHECKS(24),
 
   /** Allows {@link Change.Drop}, which deletes a namespace of any size in one revision. */
-  SAFE_DEFAULTS(25);
+  SAFE_DEFAULTS(25),
+
+  /** Allows the records and rules that members of the {@link #PREVIOUS_RELEASE} do not know. */
+  FULL_HISTORY(26);
 
   /** The oldest release whose members may run beside this one's. */
-  public static final String PREVIOUS_RELEASE = "0.9.0";
+  public static final String PREVIOUS_RELEASE = "0.10.0";
 
   /** The features of that release. A node serves no request until they are all enabled. */
   public static final Set<Feature> RELEASED =
-      Collections.unmodifiableSet(EnumSet.range(BASELINE, LARGE_CHECKS));
+      Collections.unmodifiableSet(EnumSet.range(BASELINE, SAFE_DEFAULTS));
 
   /** The one feature that this release adds. */
-  public static final Feature NEWEST = SAFE_DEFAULTS;
+  public static final Feature NEWEST = FULL_HISTORY;
 
   private final int number;
 

@@ -193,7 +193,7 @@ class RejectionReasonTest {
     assertEquals(
         List.of(
             1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12, 13, 14, 15, 16, 17, 18, 19, 20, 21, 22, 23, 24,
-            25),
+            25, 26),
         numbers(Feature.values(), Feature::number));
     List<Integer> reasons = numbers(RejectionReason.values(), RejectionReason::number);
     Set<Integer> distinct = new HashSet<>(reasons);
