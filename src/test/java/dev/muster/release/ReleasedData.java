@@ -18,7 +18,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * Records the fixtures of {@link ReleasedDataIT} with the server in {@code -Dmuster.jar}, whose
+ * Records the fixtures of {@link ReleasedDataChecks} with the server in {@code -Dmuster.jar}, whose
  * commit is the argument. Each is a zip of a data directory or a backup, the variables of the
  * {@link RequestScript}, and the responses that the server gave from that data. It also records the
  * fixture of {@link ReleasedSetupIT}.
@@ -37,7 +37,10 @@ public final class ReleasedData {
           "601835f2",
           "a9e47164",
           "dfe61dbb",
-          "e53801dc");
+          "e53801dc",
+          "7ea97670");
+
+  static final String LAST_RELEASE = RELEASES.getLast();
 
   /** The first release had no backups. */
   static final List<String> RELEASES_WITH_BACKUPS = RELEASES.subList(1, RELEASES.size());
@@ -79,7 +82,7 @@ public final class ReleasedData {
         saveBackup(node, script, directory);
       }
     }
-    if (release.equals(RELEASES.get(RELEASES.size() - 1))) {
+    if (release.equals(LAST_RELEASE)) {
       saveSetup(release);
     }
   }

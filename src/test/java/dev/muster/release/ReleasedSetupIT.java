@@ -41,7 +41,7 @@ class ReleasedSetupIT {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = "e53801dc")
+  @ValueSource(strings = {"e53801dc", "7ea97670"})
   void formsASecuredClusterInWhichOneNodeHasRenewedCertificates(String release) throws Exception {
     Path prod = unpack(release, "prod");
     // This writes nothing until the fixture's certificates are about to expire.

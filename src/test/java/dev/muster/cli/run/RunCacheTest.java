@@ -11,6 +11,7 @@ import dev.muster.cli.api.ApiClient;
 import dev.muster.cli.api.ConnectionOptions;
 import dev.muster.cli.output.Terminal;
 import dev.muster.cli.reader.EffectiveResponse;
+import dev.muster.release.ReleasedData;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -94,6 +95,14 @@ class RunCacheTest {
     Files.writeString(token, "first");
     assertTrue(open().read().isEmpty());
     CliFixture.assertContains("another token", log.toString(UTF_8));
+  }
+
+  /** Release 0.10.0 wrote the file, with the token "first" and the default server. */
+  @Test
+  void opensAReleasedCache() throws IOException {
+    ReleasedData.copy(ReleasedData.FIXTURES.resolve("7ea97670/run-cache"), options.cacheDirectory);
+    assertFalse(hasPassword());
+    assertEquals(response(true), open().read().orElseThrow());
   }
 
   @Test

@@ -21,6 +21,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import java.util.zip.GZIPOutputStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
@@ -175,6 +176,30 @@ class CachedSecretsTest extends ClientFixture {
 
     Files.writeString(key, "short");
     assertThrows(IllegalArgumentException.class, withToken().cacheKeyFile(key)::build);
+  }
+
+  @Test
+  void opensAReleasedCacheWithItsToken() throws Exception {
+    copyReleased("7ea97670/token");
+    assertNull(cached(PATH, "another"));
+    assertEquals("hunter2", run(withToken(), DOWN));
+  }
+
+  @Test
+  void opensAReleasedCacheWithItsKeyFile() throws Exception {
+    copyReleased("7ea97670/key-file");
+    Path key = Files.writeString(parent.resolve("key"), "0123456789abcdef");
+    assertNull(cached(PATH, "first"));
+    assertEquals("hunter2", run(withToken().cacheKeyFile(key), DOWN));
+  }
+
+  /** Copies an encrypted cache that the client of a release, named by its commit, has written. */
+  private void copyReleased(String fixture) throws IOException {
+    try (Stream<Path> files = Files.list(Path.of("src/test/resources/caches", fixture))) {
+      for (Path file : files.toList()) {
+        Files.copy(file, directory.resolve(file.getFileName()));
+      }
+    }
   }
 
   @Test
