@@ -1,5 +1,7 @@
 package dev.muster.release;
 
+import static org.hamcrest.Matchers.containsString;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.TextNode;
 import dev.muster.cluster.Await;
@@ -24,7 +26,6 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.concurrent.atomic.AtomicReference;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -46,6 +47,7 @@ record RequestScript(String release, Map<String, String> variables) {
   private static final String OTHER_HOST = "127.0.0.98";
 
   private static final MusterClient CLIENT = new MusterClient(Duration.ofSeconds(30));
+  private static final long POLL_MILLIS_MAX = 250;
   private static final String ZNODE = "/protected";
 
   /** Sends the writes to a node of the release, which must be allowed to connect to 127.0.0.1. */
@@ -192,14 +194,11 @@ record RequestScript(String release, Map<String, String> variables) {
   /** Waits until the response to a GET of the line's path contains the line's text. */
   private static void awaitText(MusterProcess node, String line) {
     String[] fields = line.split(" ", 3);
-    var response = new AtomicReference<String>();
-    Await.until(
-        MusterProcess.READY_WITHIN,
-        () -> line + ", but got " + response.get(),
-        () -> {
-          response.set(CLIENT.get(node.uri(), target(fields[1])).text());
-          return response.get().contains(fields[2]);
-        });
+    Await.that(line)
+        // Most waits are for a leader task, which frequent requests would not speed up.
+        .pollInterval((polls, _) -> Duration.ofMillis(Math.min(50L * polls, POLL_MILLIS_MAX)))
+        .ignoreExceptionsInstanceOf(IOException.class)
+        .until(() -> CLIENT.get(node.uri(), target(fields[1])).text(), containsString(fields[2]));
   }
 
   /**

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.opentelemetry.api.GlobalOpenTelemetry;
 import io.quarkus.runtime.Application;
+import io.quarkus.runtime.LaunchMode;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStream;
@@ -39,6 +40,8 @@ final class RestartingMain extends ClassLoader {
         server.start(new String[0]);
         test.getOutputStream().write('\n');
         lines.readLine();
+        // In its normal mode, a stopping server ends keep-alive for the rest of the process's life.
+        LaunchMode.set(LaunchMode.TEST);
         server.stop();
         // Quarkus does this itself only in its development and test modes.
         GlobalOpenTelemetry.resetForTest();

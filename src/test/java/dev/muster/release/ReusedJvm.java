@@ -42,6 +42,8 @@ final class ReusedJvm implements AutoCloseable {
           .set("vertx.disableURIValidation", "true")
           .set("io.netty.bootstrap.extensions", "serviceload")
           .set("jgroups.use.jdk_logger", "true")
+          // The default fills up, and the JVM would then compile the same methods again.
+          .environment("JDK_JAVA_OPTIONS", "-XX:ReservedCodeCacheSize=240m")
           .start();
       control = listener.accept();
     }
