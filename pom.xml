@@ -508,7 +508,6 @@
             <configuration>
               <groups>(${tests.included}) &amp; !(${tests.excluded})</groups>
               <excludedGroups>${tests.of-application}</excludedGroups>
-              <forkCount>2</forkCount>
             </configuration>
           </execution>
           <execution>

@@ -11,6 +11,6 @@ cluster_tests() {
     protocols) echo ZooKeeperIT AdapterSwitchesIT QuorumLossIT ;;
     commands) echo ClusterFaultsIT RunSignalsIT RecipesIT BasicsTutorialIT ;;
     kubernetes) echo KubernetesIT ChartUpdatesIT MonitoringIT ;;
-    packaging) echo NoticesIT SbomIT ReleasedSetupIT ;;
+    packaging) echo NoticesIT SbomIT ReleasedSetupIT ReleasedDataIT ;;
   esac
 }

@@ -34,9 +34,9 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Runs a thousand heartbeating instances (ten thousand with {@code -Psoak}) against three server
- * processes. Live instances must stay listed and passing through a long pause of the leader, and silent ones
- * must be removed in time. A node that cannot reach the targets of health checks must not take them
- * out. The tests share a cluster, and the one that disturbs it runs last.
+ * processes. Live instances must stay listed and passing through a long pause of the leader, and
+ * silent ones must be removed in time. A node that cannot reach the targets of health checks must
+ * not take them out. The tests share a cluster, and the one that disturbs it runs last.
  */
 @Tag("extended")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)

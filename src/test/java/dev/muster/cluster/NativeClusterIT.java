@@ -12,7 +12,9 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Runs three native executables with mutual TLS under load, and checks the history of their items. */
+/**
+ * Runs three native executables with mutual TLS under load, and checks the history of their items.
+ */
 @Tag("native")
 class NativeClusterIT {
   private final Path logs = Path.of("target", "cluster-logs", "NativeClusterIT");

@@ -70,7 +70,8 @@ class ChangedPathsTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"src/main/java/dev/muster/store/A.java", "src/main/java/dev/muster/b/C.java"})
+  @ValueSource(
+      strings = {"src/main/java/dev/muster/store/A.java", "src/main/java/dev/muster/b/C.java"})
   void theStoreAndUnknownPackagesConcernEveryTest(String path) throws Exception {
     Set<String> stages = concernedStages(path);
 
@@ -79,7 +80,8 @@ class ChangedPathsTest {
         stages::toString);
     assertFalse(stages.contains("lint"));
     String extended = Files.readString(Path.of(".ci/extended"));
-    stages.forEach(stage -> assertTrue(extended.contains("stage_" + stage.replace('-', '_') + "()"), stage));
+    stages.forEach(
+        stage -> assertTrue(extended.contains("stage_" + stage.replace('-', '_') + "()"), stage));
   }
 
   private void write(String name, String content) throws IOException {

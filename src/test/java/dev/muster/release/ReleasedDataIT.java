@@ -2,13 +2,13 @@ package dev.muster.release;
 
 import static dev.muster.release.ReleasedData.LAST_RELEASE;
 
-import org.junit.jupiter.api.Tag;
 import dev.muster.cluster.MusterProcess;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Opens the data of the last release, each time in a new process. */
-@Tag("gate")
+@Tag("extended")
 class ReleasedDataIT extends ReleasedDataChecks {
   private MusterProcess node;
 

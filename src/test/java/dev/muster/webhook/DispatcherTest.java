@@ -25,7 +25,6 @@ import dev.muster.store.replicated.write.Precondition;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.Collections;
 import java.util.Deque;
 import java.util.List;
 import java.util.Map;

@@ -2,15 +2,14 @@ package dev.muster.cluster.robustness;
 
 import static java.util.stream.Collectors.groupingBy;
 
-import java.util.HashMap;
-import java.util.Map;
-import java.util.TreeSet;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.muster.cluster.Nemesis.Fault;
 import java.util.ArrayList;
-import java.util.HashSet;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 
@@ -92,7 +91,9 @@ final class AuditWorkload extends RoundWorkload {
                 .computeIfAbsent(record.path("subject").asText(), _ -> new TreeSet<>())
                 .add(record.path("revision").asLong());
           }
-          return events.stream().filter(each -> !revisionsBySubject.containsKey(each.subject)).toList();
+          return events.stream()
+              .filter(each -> !revisionsBySubject.containsKey(each.subject))
+              .toList();
         },
         List::isEmpty);
     for (Event event : events) {

@@ -1,20 +1,14 @@
 package dev.muster.cluster.robustness;
 
-import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
-
-import dev.muster.cluster.Await;
-import dev.muster.cluster.Soak;
-import dev.muster.cluster.MusterClient.Response;
-import java.util.concurrent.FutureTask;
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.muster.cluster.Await;
+import dev.muster.cluster.MusterClient.Response;
+import dev.muster.cluster.Soak;
 import dev.muster.gitsource.git.GitDaemon;
 import dev.muster.gitsource.git.TestRepository;
 import java.io.IOException;
-import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.EnumSet;
@@ -23,15 +17,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.ThreadLocalRandom;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Pushes random commits and reverts to a source with a canary and a strict order, and promotes,

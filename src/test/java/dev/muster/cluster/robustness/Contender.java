@@ -1,9 +1,9 @@
 package dev.muster.cluster.robustness;
 
-import dev.muster.cluster.Await;
-import dev.muster.cluster.TaggedValue;
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.muster.cluster.Await;
 import dev.muster.cluster.MusterClient.Response;
+import dev.muster.cluster.TaggedValue;
 import dev.muster.cluster.history.History;
 import dev.muster.cluster.history.OperationResult;
 import dev.muster.cluster.history.Request;
@@ -55,12 +55,7 @@ final class Contender implements Runnable {
   private record Target(String collection, List<String> names, String body) {
     String path(String base, RenewedSession renewedSession) {
       String claims = collection.equals("elections") ? "/candidates/" : "/claims/";
-      return base
-          + collection
-          + "/"
-          + String.join(",", names)
-          + claims
-          + renewedSession.id;
+      return base + collection + "/" + String.join(",", names) + claims + renewedSession.id;
     }
   }
 

@@ -2,13 +2,13 @@ package dev.muster.cluster.robustness;
 
 import dev.muster.cluster.Await;
 import dev.muster.cluster.MusterClient;
+import dev.muster.cluster.MusterClient.Response;
 import dev.muster.cluster.Pace;
 import dev.muster.cluster.Soak;
 import dev.muster.cluster.TaggedValue;
 import dev.muster.cluster.WatchingClient;
-import dev.muster.cluster.history.Linearizability;
-import dev.muster.cluster.MusterClient.Response;
 import dev.muster.cluster.history.History;
+import dev.muster.cluster.history.Linearizability;
 import java.io.IOException;
 import java.net.URI;
 import java.time.Duration;

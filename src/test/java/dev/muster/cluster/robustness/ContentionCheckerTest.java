@@ -3,20 +3,18 @@ package dev.muster.cluster.robustness;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.muster.cluster.history.ObservedValue;
+import dev.muster.cluster.history.WatchHistory;
 import dev.muster.cluster.robustness.ContentionChecker.Acquisition;
 import dev.muster.cluster.robustness.ContentionChecker.Crash;
 import dev.muster.cluster.robustness.ContentionChecker.FaultWindow;
 import dev.muster.cluster.robustness.ContentionChecker.ResourceEvent;
-import dev.muster.cluster.history.ObservedValue;
-import dev.muster.cluster.history.WatchHistory;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/**
- * Tests that the checker of {@link Contention} detects each violation and accepts a valid run.
- */
+/** Tests that the checker of {@link Contention} detects each violation and accepts a valid run. */
 class ContentionCheckerTest {
   private static final String LOCK = "locks/a";
   private static final String ELECTION = "elections/e";

@@ -1,21 +1,14 @@
 package dev.muster.cluster.robustness;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
-import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import java.util.logging.Level;
-import java.util.logging.Logger;
 import dev.muster.cluster.Await;
 import dev.muster.cluster.MusterCluster;
 import dev.muster.cluster.MusterProcess;
 import dev.muster.cluster.Nemesis.Fault;
 import dev.muster.cluster.ZooKeeperRoute;
-import java.io.Closeable;
 import java.time.Duration;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Deque;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.Callable;
@@ -23,6 +16,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
+import java.util.logging.Level;
+import java.util.logging.Logger;
 import org.apache.curator.framework.CuratorFramework;
 import org.apache.curator.framework.CuratorFrameworkFactory;
 import org.apache.curator.framework.recipes.cache.CuratorCache;
@@ -30,7 +25,6 @@ import org.apache.curator.framework.recipes.leader.LeaderLatch;
 import org.apache.curator.framework.recipes.locks.InterProcessMutex;
 import org.apache.curator.framework.recipes.nodes.PersistentNode;
 import org.apache.curator.retry.RetryForever;
-import org.apache.curator.utils.CloseableUtils;
 import org.apache.curator.x.async.AsyncCuratorFramework;
 import org.apache.curator.x.async.api.CreateOption;
 import org.apache.curator.x.discovery.ServiceDiscovery;
@@ -122,12 +116,17 @@ final class CuratorWorkload extends RoundWorkload {
   @Override
   public void beforeFault(Fault fault) throws Exception {
     CompletableFuture<Void> fired = new CompletableFuture<>();
-    Watcher watcher = event -> {
-      if (event.getType() == EventType.NodeDataChanged) {
-        fired.complete(null);
-      }
-    };
-    curators.get(faults++ % curators.size()).getData().usingWatcher(watcher).forPath("/cached/value");
+    Watcher watcher =
+        event -> {
+          if (event.getType() == EventType.NodeDataChanged) {
+            fired.complete(null);
+          }
+        };
+    curators
+        .get(faults++ % curators.size())
+        .getData()
+        .usingWatcher(watcher)
+        .forPath("/cached/value");
     watch = fired;
   }
 

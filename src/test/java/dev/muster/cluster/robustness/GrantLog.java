@@ -1,9 +1,9 @@
 package dev.muster.cluster.robustness;
 
-import dev.muster.cluster.Await;
-import dev.muster.cluster.EventStream;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.muster.cluster.Await;
+import dev.muster.cluster.EventStream;
 import dev.muster.cluster.robustness.ContentionChecker.ResourceEvent;
 import java.io.IOException;
 import java.net.URI;

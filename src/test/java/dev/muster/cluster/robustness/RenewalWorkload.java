@@ -2,9 +2,9 @@ package dev.muster.cluster.robustness;
 
 import dev.muster.cluster.Await;
 import dev.muster.cluster.MusterClient;
-import dev.muster.cluster.Soak;
-import dev.muster.cluster.Nemesis.Fault;
 import dev.muster.cluster.MusterClient.Response;
+import dev.muster.cluster.Nemesis.Fault;
+import dev.muster.cluster.Soak;
 import dev.muster.cluster.history.RenewalChecker;
 import java.io.IOException;
 import java.net.URI;

@@ -61,7 +61,8 @@ final class ReviewWorkload extends RoundWorkload {
     assertAccepted(second, "approve&version=2&author=bob");
     assertAccepted(second, tomorrow);
 
-    long revision = client.read(request(first)).expect(200).json().requiredAt("/request/revision").asLong();
+    long revision =
+        client.read(request(first)).expect(200).json().requiredAt("/request/revision").asLong();
     for (String name : List.of(item, item + "-too")) {
       checker.awaitForGood(
           namespace + "/history/" + name,

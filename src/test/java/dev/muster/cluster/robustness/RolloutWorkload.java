@@ -85,7 +85,9 @@ final class RolloutWorkload extends RoundWorkload {
   /** The failure races with the first step, and must halt the rollout in either order. */
   private void halt(String item, long published) throws UnknownOutcome {
     report(item, "spared", "revision=" + published);
-    client.sendOnce("PUT", rollout(item) + "?clients=harmed&steps=1:1s,2:1h,100", "new").expect(201);
+    client
+        .sendOnce("PUT", rollout(item) + "?clients=harmed&steps=1:1s,2:1h,100", "new")
+        .expect(201);
     Response harmful = read(item, "harmed");
     assertEquals("new", harmful.text());
     report(item, "harmed", "failed=harm&revision=" + harmful.modifiedRevision());

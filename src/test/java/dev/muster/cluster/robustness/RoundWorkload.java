@@ -4,13 +4,14 @@ import dev.muster.cluster.Await;
 import dev.muster.cluster.Nemesis.Fault;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 
 /** A workload that repeats one task on its own thread, whatever fault is under way. */
 abstract class RoundWorkload implements CheckedWorkload {
   final ClusterClient client;
 
   private final FutureTask<Void> rounds = new FutureTask<>(this::playUntilFinished, null);
-  private volatile int completed;
+  private final AtomicInteger completed = new AtomicInteger();
   private volatile boolean isFinishing;
 
   RoundWorkload(ClusterClient client) {
@@ -49,7 +50,7 @@ abstract class RoundWorkload implements CheckedWorkload {
     for (int round = 1; !rounds.isDone() && !(isFinishing && hasPlayedEnough()); round++) {
       try {
         play(round);
-        completed++;
+        completed.incrementAndGet();
       } catch (ClusterClient.UnknownOutcome abandoned) {
         // The next round uses other names.
       } catch (Exception failure) {
@@ -61,8 +62,8 @@ abstract class RoundWorkload implements CheckedWorkload {
   @Override
   public final void afterFault(Fault fault) throws Exception {
     client.setAwaited(true);
-    int before = completed;
-    Await.until(this + " completes a round", () -> completed > before || rounds.isDone());
+    int before = completed.get();
+    Await.until(this + " completes a round", () -> completed.get() > before || rounds.isDone());
     if (rounds.isDone()) {
       rounds.get();
     }

@@ -371,7 +371,8 @@ class RolloutProgressTest {
     assertTrue(rollout().isHalted());
     assertEquals(5, percent());
     assertEquals(
-        List.of("rollout.halt"), auditEvents.stream().map(event -> event.split(" ", -1)[0]).toList());
+        List.of("rollout.halt"),
+        auditEvents.stream().map(event -> event.split(" ", -1)[0]).toList());
   }
 
   /** Simulates a leader that crashes between a step and writing its audit event. */
