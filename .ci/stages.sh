@@ -94,6 +94,11 @@ run_or_stop() {
   for name; do
     run "$name" &
   done
+  await_or_stop
+}
+
+# Waits for the background jobs. The first failed stage stops the others and ends the script.
+await_or_stop() {
   while passing && [ "$(running_jobs)" -gt 0 ]; do
     sleep 0.5
   done

@@ -16,6 +16,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.EnumSet;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Random;
 import java.util.concurrent.Callable;
@@ -56,22 +57,23 @@ class RobustnessIT {
   @Test
   @Tag("gate")
   void guaranteesHoldUnderEachFault() throws Exception {
-    run(Soak.shuffled(List.copyOf(EnumSet.complementOf(SOAK_ONLY))));
+    run(Soak.shuffled(List.copyOf(EnumSet.complementOf(SOAK_ONLY))).iterator());
   }
 
   @Test
   @Tag("soak")
   void guaranteesHoldUnderRandomFaults() throws Exception {
     Random random = new Random(Soak.SEED);
+    List<Fault> faults = List.of(Fault.values());
     Duration duration = Duration.ofMinutes(Long.getLong("muster.soak.minutes", 10));
     long endNanos = System.nanoTime() + duration.toNanos();
     Stream<Fault> randomFaults =
-        Stream.generate(() -> Fault.values()[random.nextInt(Fault.values().length)])
+        Stream.generate(() -> faults.get(random.nextInt(faults.size())))
             .takeWhile(_ -> System.nanoTime() - endNanos < 0);
-    run(Stream.concat(SOAK_ONLY.stream(), randomFaults)::iterator);
+    run(Stream.concat(SOAK_ONLY.stream(), randomFaults).iterator());
   }
 
-  private void run(Iterable<Fault> schedule) throws Exception {
+  private void run(Iterator<Fault> schedule) throws Exception {
     try (MusterCluster cluster = new MusterCluster(3, directory.resolve("data"), logs)) {
       cluster.nodes().forEach(RobustnessIT::configure);
       cluster.start();
@@ -80,7 +82,8 @@ class RobustnessIT {
       try {
         addWorkloads(cluster, items);
         forAll(CheckedWorkload::start);
-        for (Fault fault : schedule) {
+        while (schedule.hasNext()) {
+          Fault fault = schedule.next();
           forAll(workload -> workload.beforeFault(fault));
           nemesis.inject(fault);
           forAll(workload -> workload.afterFault(fault));
