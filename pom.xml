@@ -528,6 +528,7 @@
           </execution>
         </executions>
         <configuration>
+          <failIfNoTests>true</failIfNoTests>
           <!-- A hung test fails the build instead of blocking it. -->
           <forkedProcessTimeoutInSeconds>${tests.timeout-seconds}</forkedProcessTimeoutInSeconds>
           <systemPropertyVariables>
@@ -549,6 +550,7 @@
           <excludedGroups>${tests.excluded}</excludedGroups>
           <forkCount>${tests.it-forks}</forkCount>
           <summaryFile>${tests.summary}</summaryFile>
+          <failIfNoTests>true</failIfNoTests>
           <runOrder>alphabetical</runOrder>
           <forkedProcessTimeoutInSeconds>${tests.timeout-seconds}</forkedProcessTimeoutInSeconds>
           <systemPropertyVariables>
