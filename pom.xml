@@ -508,6 +508,8 @@
             <configuration>
               <groups>(${tests.included}) &amp; !(${tests.excluded})</groups>
               <excludedGroups>${tests.of-application}</excludedGroups>
+              <!-- A single JVM would load the application tests to read their tags, and Quarkus would build the server for them. -->
+              <forkCount>2</forkCount>
             </configuration>
           </execution>
           <execution>

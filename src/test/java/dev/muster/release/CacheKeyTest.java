@@ -66,8 +66,9 @@ class CacheKeyTest {
             -XX:AOTCache=*) echo "cache: $(cat "${option#*=}")" ;;
           esac
         done
-        """;
-    Files.writeString(java, script.formatted(directory, jar(APPLICATION), jar(LIBRARY)));
+        """
+            .formatted(directory, jar(APPLICATION), jar(LIBRARY));
+    Files.writeString(java, script);
     Files.setPosixFilePermissions(java, PosixFilePermissions.fromString("rwx------"));
     unpack("old");
   }

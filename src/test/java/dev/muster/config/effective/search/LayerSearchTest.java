@@ -300,17 +300,24 @@ class LayerSearchTest {
     }
     String last = "a4: &a4 [" + "*a3,".repeat(9) + "*a3]";
     String big = aliasBomb.toString().replace(last, "a4: &a4 [" + "*a3,".repeat(8) + "*a3]");
-    for (String app : List.of("a", "b", "c", "d")) {
+    shop.put("small/application.yaml", "a: &a [x]\nb: [*a]");
+    assertFalse(isCached("small"));
+    shop.layers("small");
+    assertTrue(isCached("small"));
+
+    List<String> apps = List.of("a", "b", "c", "d");
+    for (String app : apps) {
       shop.put(app + "/application.yaml", big);
       assertEquals(101_110, shop.layers(app).size().properties());
     }
-    // A failing assertNull would print about 100,000 properties.
-    assertTrue(
-        shop.configs.tryLayersInline(shop.state(), ShopNamespace.client("a"), secret -> false)
-            == null);
-    assertTrue(
-        shop.configs.tryLayersInline(shop.state(), ShopNamespace.client("d"), secret -> false)
-            != null);
+    // All tests share the cache, and which entries it evicts depends on their earlier reads.
+    assertFalse(apps.stream().allMatch(this::isCached));
+  }
+
+  /** A file with aliases is served inline only from the cache. */
+  private boolean isCached(String app) {
+    return shop.configs.tryLayersInline(shop.state(), ShopNamespace.client(app), secret -> false)
+        != null;
   }
 
   @Test
