@@ -141,7 +141,7 @@
             <!-- These start more processes, so they run only if -Dit.test names them. -->
             <exclude>**/LocalServerIT.java</exclude>
             <exclude>**/packaged/*</exclude>
-            <!-- CI runs these on Boot 3.5. The stage "spring" of .ci/release runs them on Boot 4. -->
+            <!-- .ci/extended runs these on Boot 3.5. The stage "spring" of .ci/release runs them on Boot 4. -->
             <exclude>**/till/*</exclude>
             <exclude>**/requests/*</exclude>
             <exclude>**/CallsIT.java</exclude>

@@ -51,9 +51,11 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 
 /** An in-memory store with a namespace and a leader whose syncs run within its ticks. */
+@Tag("gate")
 abstract class SourceFixture {
   static final String NS = "shop";
   static final Precondition NONE = new Precondition.None();

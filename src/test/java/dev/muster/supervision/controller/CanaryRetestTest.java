@@ -24,12 +24,14 @@ import java.util.OptionalDouble;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A canary's failure halts a change only if the change is its cause. */
+@Tag("gate")
 class CanaryRetestTest {
   private static final long SECOND = 1_000;
   private static final long MINUTE = 60_000;

@@ -23,12 +23,14 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Changes are judged by the requests that their processes serve, while health stays green. */
+@Tag("gate")
 class RequestSignalTest {
   private static final long SECOND = 1_000;
   private static final long MINUTE = 60_000;

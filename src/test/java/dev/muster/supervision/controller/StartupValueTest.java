@@ -22,12 +22,14 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** The verdicts, and the requests for restarts, if a change acts only when a process starts. */
+@Tag("gate")
 class StartupValueTest {
   private static final long SECOND = 1_000;
   private static final long MINUTE = 60_000;

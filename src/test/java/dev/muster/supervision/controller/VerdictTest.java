@@ -27,6 +27,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -36,6 +37,7 @@ import org.pcollections.TreePMap;
 /**
  * Harm that is late, partial or general, and evidence that is missing, never lets a change pass.
  */
+@Tag("gate")
 class VerdictTest {
   private static final long SECOND = 1_000;
   private static final long MINUTE = 60_000;

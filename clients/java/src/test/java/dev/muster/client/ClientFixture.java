@@ -1,5 +1,6 @@
 package dev.muster.client;
 
+import java.util.concurrent.FutureTask;
 import org.junit.jupiter.api.AfterEach;
 
 /** Base class with a client, one fake server and a manual timer. */
@@ -16,10 +17,19 @@ abstract class ClientFixture {
         .with(timer, new FixedRandom(0.5));
   }
 
+  /** Lets time pass meanwhile, because the client would otherwise wait forever for a retry. */
   @AfterEach
-  void close() {
+  void close() throws Exception {
     server.always(FakeServer.json(200, 50, "{}"));
-    client.close();
+    FutureTask<Void> closing = new FutureTask<>(client::close, null);
+    new Thread(closing, "closing").start();
+    Await.until(
+        "the client is closed",
+        () -> {
+          timer.advanceScheduled(10);
+          return closing.isDone();
+        });
+    closing.get();
     server.close();
   }
 }

@@ -42,7 +42,7 @@ class DrainConfirmationTest extends ClientFixture {
 
   @Override
   @AfterEach
-  void close() {
+  void close() throws Exception {
     super.close();
     threads.shutdownNow();
   }

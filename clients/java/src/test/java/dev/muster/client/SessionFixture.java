@@ -19,7 +19,7 @@ abstract class SessionFixture extends ClientFixture {
 
   @Override
   @AfterEach
-  void close() {
+  void close() throws Exception {
     super.close();
     threads.shutdownNow();
   }
