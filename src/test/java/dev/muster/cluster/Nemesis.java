@@ -74,6 +74,7 @@ public final class Nemesis {
   public void inject(Fault fault) throws IOException {
     notes.add(fault + " begins");
     workload.nextPhase();
+    workload.pace().expectFaultAfter(SOME_WRITES);
     workload.awaitProgress(SOME_WRITES, WRITES_WITHIN);
     long start = System.nanoTime();
     switch (fault) {

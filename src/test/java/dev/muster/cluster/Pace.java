@@ -1,7 +1,9 @@
 package dev.muster.cluster;
 
 import java.time.Duration;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BooleanSupplier;
 
 /**
  * Counts a workload's acknowledged operations, and slows its clients down while the test waits for
@@ -17,6 +19,7 @@ public final class Pace {
 
   private final AtomicLong acknowledged = new AtomicLong();
   private volatile long fullSpeedUntil = OVERRUN;
+  private volatile long faultIsNearUntil = OVERRUN;
 
   void countAcknowledged() {
     acknowledged.incrementAndGet();
@@ -26,6 +29,7 @@ public final class Pace {
   void awaitProgress(int more, Duration within) {
     long target = acknowledged.get() + more;
     fullSpeedUntil = Long.MAX_VALUE;
+    wakeClients();
     Await.until(
         within,
         () -> "more operations are acknowledged: " + acknowledged + " of " + target,
@@ -33,11 +37,34 @@ public final class Pace {
     fullSpeedUntil = acknowledged.get() + OVERRUN;
   }
 
+  /** Announces that a fault follows once this many more operations have succeeded. */
+  void expectFaultAfter(int operations) {
+    faultIsNearUntil = acknowledged.get() + operations + OVERRUN;
+    wakeClients();
+  }
+
   /** Delays a client until the time is over or the test needs the full load. */
-  public void rest(long millis) {
+  void rest(long millis) {
+    restUnless(() -> acknowledged.get() < fullSpeedUntil, millis);
+  }
+
+  /** Delays another workload's client until the time is over or a fault is near. */
+  public void restBetweenFaults(long millis) {
+    restUnless(() -> acknowledged.get() < faultIsNearUntil, millis);
+  }
+
+  private synchronized void restUnless(BooleanSupplier isNeeded, long millis) {
     long endNanos = System.nanoTime() + Duration.ofMillis(millis).toNanos();
-    while (acknowledged.get() >= fullSpeedUntil && System.nanoTime() - endNanos < 0) {
-      Await.pause();
+    try {
+      while (!isNeeded.getAsBoolean() && System.nanoTime() - endNanos < 0) {
+        TimeUnit.NANOSECONDS.timedWait(this, endNanos - System.nanoTime());
+      }
+    } catch (InterruptedException stopped) {
+      Thread.currentThread().interrupt();
     }
+  }
+
+  private synchronized void wakeClients() {
+    notifyAll();
   }
 }

@@ -114,7 +114,7 @@ final class ClusterClient {
   /** Delays the caller, unless a fault is near or the test waits for it. */
   void rest() {
     if (!isAwaited) {
-      pace.rest(REST_MILLIS);
+      pace.restBetweenFaults(REST_MILLIS);
     }
   }
 

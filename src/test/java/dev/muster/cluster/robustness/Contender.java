@@ -66,7 +66,7 @@ final class Contender implements Runnable {
         openSession();
       } else {
         contend(randomTarget());
-        contention.pace.rest(random.nextInt(REST_MILLIS_MAX));
+        contention.pace.restBetweenFaults(random.nextInt(REST_MILLIS_MAX));
       }
     }
     if (renewedSession != null) {
