@@ -1,5 +1,6 @@
 package dev.muster.bench;
 
+import java.io.IOException;
 import dev.muster.bench.FleetServer.Subject;
 import io.netty.util.ResourceLeakDetector;
 import java.nio.file.Files;
@@ -95,11 +96,12 @@ public final class FleetBench {
       fleet.processes.add(server.newProcess(fleet, i));
     }
     measure("Start", fleet::start);
-
     measurePublishes(size);
     add("Resident memory, MiB", (double) (Jvm.residentBytes(server.node.pid()) >> 20));
     measureHeap(Integer.getInteger("bench.publishes", 0));
-    measureRestart();
+    if (!Boolean.getBoolean("bench.no-restart")) {
+      measureRestart();
+    }
   }
 
   /** Publishes many times, and measures the live heap after each quarter of the publishes. */
@@ -122,6 +124,8 @@ public final class FleetBench {
    * share is measured afterwards, when it is smallest because the JVM is warm.
    */
   private void measurePublishes(int size) throws Exception {
+    profile("start", "Publishes");
+    long allocated = allocatedBytes();
     double cpu = server.cpuMillis();
     long startMillis = SimulatedProcess.nowMillis();
     long bytes = fleet.read(() -> fleet.receivedBytes);
@@ -132,6 +136,8 @@ public final class FleetBench {
     }
     double cpuPerPublish = (server.cpuMillis() - cpu) / 3;
     double millisPerPublish = (SimulatedProcess.nowMillis() - startMillis) / 3.0;
+    addAllocation("Allocated per process and publish, KB", allocated, 3.0 * size);
+    profile("stop", "Publishes");
     add("Slowest heartbeat meanwhile, ms", (double) fleet.takeSlowestRenewalMillis());
     add("CPU per publish, ms", cpuPerPublish);
     add(
@@ -140,7 +146,11 @@ public final class FleetBench {
     publish();
     add("Correction, ms", publish());
     settle();
+    profile("start", "Idle");
+    allocated = allocatedBytes();
     double idleCores = idleCores();
+    addAllocation("Allocated per process and idle 5 s, KB", allocated, size);
+    profile("stop", "Idle");
     add("CPU per idle second, ms", idleCores * 1_000);
     add("CPU per publish above idle, ms", cpuPerPublish - idleCores * millisPerPublish);
   }
@@ -191,17 +201,41 @@ public final class FleetBench {
     }
   }
 
-  private void measure(String phase, Runnable work) throws InterruptedException {
+  private void measure(String phase, Runnable work) throws IOException, InterruptedException {
+    profile("start", phase);
+    long allocated = allocatedBytes();
     double cpu = server.cpuMillis();
     long startNanos = System.nanoTime();
     work.run();
     add(phase + ", ms", (System.nanoTime() - startNanos) / 1e6);
     Thread.sleep(SETTLE_MILLIS);
     add(phase + ", CPU ms", server.cpuMillis() - cpu);
+    addAllocation(phase + ", KB allocated per process", allocated, fleet.processes.size());
+    profile("stop", phase);
     System.err.println(
         fleet.read(() ->
             "  So far: %d lost leases, at most %d ms between renewals, %s"
                 .formatted(fleet.lostLeases, fleet.longestGapMillis, fleet.events)));
+  }
+
+  private long allocatedBytes() throws IOException, InterruptedException {
+    return subject == Subject.CONSUL ? 0 : Jvm.allocatedBytes(server.node.pid());
+  }
+
+  private void addAllocation(String row, long bytesBefore, double divisor)
+      throws IOException, InterruptedException {
+    if (subject != Subject.CONSUL) {
+      add(row, (allocatedBytes() - bytesBefore) / 1_000.0 / divisor);
+    }
+  }
+
+  /** Runs the program in the property {@code bench.profiler}, with the phase and the server's ID. */
+  private void profile(String command, String phase) throws IOException, InterruptedException {
+    String profiler = System.getProperty("bench.profiler");
+    if (profiler != null) {
+      String pid = Long.toString(server.node.pid());
+      new ProcessBuilder(profiler, command, phase, pid).inheritIO().start().waitFor();
+    }
   }
 
   private void add(String row, double value) {

@@ -1,5 +1,6 @@
 package dev.muster.bench;
 
+import java.util.regex.Pattern;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -8,6 +9,8 @@ import java.util.List;
 
 /** Measures the memory and CPU use of another JVM. */
 final class Jvm {
+  private static final Pattern ALLOCATED = Pattern.compile(" allocated=(\\d+)([BKMG]) ");
+
   private Jvm() {}
 
   /** Returns the size of all live objects, after a full collection. */
@@ -20,6 +23,15 @@ final class Jvm {
       }
     }
     throw new IOException("jcmd printed no total");
+  }
+
+  /** Returns how much the live threads have allocated on the heap, to within a MiB for each. */
+  static long allocatedBytes(long pid) throws IOException, InterruptedException {
+    return ALLOCATED
+        .matcher(jcmd(pid, "Thread.print -e"))
+        .results()
+        .mapToLong(each -> Long.parseLong(each.group(1)) << (10 * "BKMG".indexOf(each.group(2))))
+        .sum();
   }
 
   /** Returns the resident set size. Linux only. */
