@@ -237,38 +237,26 @@ public final class Call {
     return copy;
   }
 
-  Call join(CallGroup newGroup, boolean asEntry) {
+  void join(CallGroup newGroup) {
     group = newGroup;
-    isEntry = asEntry;
-    return this;
+  }
+
+  Call entry(CallGroup of) {
+    Call entry = copy();
+    entry.credentials = () -> caller.identity();
+    entry.group = of;
+    entry.isEntry = true;
+    return entry;
   }
 
   /** Returns whether this call serves one entry of a request; see {@link CallGroup}. */
-  public boolean isEntry() {
+  boolean isEntry() {
     return isEntry;
   }
 
   /** Returns whether an operation in this namespace counts towards its rate limit. */
   boolean countsTowards(String namespace) {
     return group == null || group.countsTowards(namespace);
-  }
-
-  /**
-   * Fails if this call is an entry of a response that is full. Call it before building a result.
-   */
-  public void requireRoomForResult(boolean isSlow) {
-    if (isEntry && group != null && !group.admitsResult(this, isSlow)) {
-      throw new MusterException(
-          ErrorCode.TOO_MANY_REQUESTS,
-          "The response has no room for this result. Poll again, or read it with a GET.");
-    }
-  }
-
-  /** Runs the callback when the waits of this call's group end. Does nothing without a group. */
-  public void whenGroupWaitsEnd(Runnable callback) {
-    if (group != null) {
-      group.whenWaitsEnd(this, callback);
-    }
   }
 
   /** Takes over the marks of an entry whose result becomes part of this call's response. */

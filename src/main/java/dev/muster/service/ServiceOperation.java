@@ -78,18 +78,11 @@ public final class ServiceOperation {
     Uni<Versioned<T>> result =
         Uni.createFrom()
             .<Versioned<T>>deferred(() -> {
-              checkPermissions();
-              policy.checkRateLimit(call, action, call.auditAddressOr(address()));
-              if (action.isAlwaysAudited()) {
-                onRecorded = policy.auditLog().expectRecord();
-              }
-              return needsDefaultNamespace()
-                  ? createDefaultNamespace().chain(work::get)
-                  : work.get();
+              Uni<Void> admitted = admit();
+              return admitted == null ? work.get() : admitted.chain(work::get);
             })
             .onItemOrFailure()
-            .transformToUni(
-                (value, failure) -> failure == null ? succeed(value) : fail(Errors.of(failure)));
+            .transformToUni((value, failure) -> failure == null ? succeed(value) : fail(Errors.of(failure)));
     // A write may still be applied after its client has disconnected.
     return action.isAlwaysAudited()
         ? result.onCancellation().call(() -> audit(AuditOutcome.UNKNOWN, null, 0))
@@ -100,6 +93,21 @@ public final class ServiceOperation {
   public <R, T> Uni<Versioned<T>> submit(
       Supplier<CompletionStage<R>> work, Function<R, Versioned<T>> convert) {
     return run(() -> Uni.createFrom().completionStage(work).map(convert));
+  }
+
+  /**
+   * The first half of {@link #run}, for work that several operations share. Throws unless the work
+   * may start. Whatever the outcome is, the caller must then {@linkplain #audit audit} it.
+   *
+   * @return what must complete before the work starts, or null
+   */
+  public @Nullable Uni<Void> admit() {
+    checkPermissions();
+    policy.checkRateLimit(call, action, call.auditAddressOr(address()));
+    if (action.isAlwaysAudited()) {
+      onRecorded = policy.auditLog().expectRecord();
+    }
+    return needsDefaultNamespace() ? createDefaultNamespace() : null;
   }
 
   void checkPermissions() {
@@ -140,26 +148,35 @@ public final class ServiceOperation {
   }
 
   private <T> Uni<Versioned<T>> succeed(Versioned<T> result) {
+    Uni<Void> recorded = audit(result);
+    return recorded == null ? Uni.createFrom().item(result) : recorded.replaceWith(result);
+  }
+
+  private <T> Uni<T> fail(MusterException error) {
+    return audit(error).replaceWith(Uni.createFrom().<T>failure(error));
+  }
+
+  /** Writes the audit events that a result must wait for. Returns null if it needs none. */
+  public @Nullable Uni<Void> audit(Versioned<?> result) {
     Reveals reveals = call.takeReveals();
     if (!action.isAlwaysAudited() && (reveals == null || result.isUnchanged())) {
-      return Uni.createFrom().item(result);
+      return null;
     }
     Uni<Void> done =
         action.isAlwaysAudited()
             ? audit(AuditOutcome.DONE, null, Math.max(0, result.revision()))
             : Uni.createFrom().voidItem();
-    return (reveals == null ? done : done.call(() -> auditReveal(reveals, result, null)))
-        .replaceWith(result);
+    return reveals == null ? done : done.call(() -> auditReveal(reveals, result, null));
   }
 
-  private <T> Uni<T> fail(MusterException error) {
+  /** Writes the audit events that an error must wait for. */
+  public Uni<Void> audit(MusterException error) {
     Reveals reveals = call.takeReveals();
     Uni<Void> recorded = auditFailure(error);
     // An error about a secret's content can quote it.
-    if (reveals != null && outcome(error) == AuditOutcome.FAILED) {
-      recorded = recorded.call(() -> auditReveal(reveals, Versioned.of(error), error));
-    }
-    return recorded.replaceWith(Uni.createFrom().<T>failure(error));
+    return reveals != null && outcome(error) == AuditOutcome.FAILED
+        ? recorded.call(() -> auditReveal(reveals, Versioned.of(error), error))
+        : recorded;
   }
 
   private Uni<Void> auditReveal(

@@ -8,7 +8,7 @@ import dev.muster.discovery.catalog.Selection;
 import dev.muster.error.ErrorCode;
 import dev.muster.error.MusterException;
 import dev.muster.protocol.http.HttpResult;
-import dev.muster.protocol.http.ResponseCache;
+import dev.muster.service.watch.Views;
 import dev.muster.protocol.http.adapter.Exchange;
 import dev.muster.service.Addresses;
 import dev.muster.service.ReaderTracker;
@@ -40,7 +40,7 @@ import org.jspecify.annotations.Nullable;
 @Singleton
 class EurekaQueries {
   private final CatalogService catalog;
-  private final ResponseCache responses;
+  private final Views responses;
   private final ReaderTracker readers;
   private final ClusterClock clock;
   private final long bytesMax = Math.min(Heap.EUREKA_REGISTRY_BYTES, 1 << 30);
@@ -62,7 +62,7 @@ class EurekaQueries {
   private record Body(byte[] bytes, @Nullable Long version) {}
 
   EurekaQueries(
-      CatalogService catalog, ResponseCache responses, ReaderTracker readers, ClusterClock clock) {
+      CatalogService catalog, Views responses, ReaderTracker readers, ClusterClock clock) {
     this.catalog = catalog;
     this.responses = responses;
     this.readers = readers;
@@ -178,7 +178,7 @@ class EurekaQueries {
 
   private byte[] cached(Exchange exchange, Object source, Supplier<byte[]> json) {
     EurekaEncoding encoding = EurekaEncoding.accepted(exchange);
-    return responses.bytes(
+    return responses.encoded(
         encoding + exchange.context().request().path(),
         source,
         () -> encoding.fromJson(json.get()));

@@ -1,5 +1,6 @@
 package dev.muster.protocol.http;
 
+import dev.muster.service.watch.Views;
 import com.github.benmanes.caffeine.cache.AsyncCache;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import dev.muster.service.RequestLimits;
@@ -14,14 +15,17 @@ final class GzipCache {
   static final GzipCache BODIES = new GzipCache();
   static final GzipCache PARTS = new GzipCache();
 
-  private final AsyncCache<byte[], byte[]> compressed =
+  /** Roughly the heap that an entry needs besides its bytes. */
+ private static final int ENTRY_BYTES = 256;
+
+ private final AsyncCache<byte[], byte[]> compressed =
       Caffeine.newBuilder()
           .executor(Runnable::run)
           .weakKeys()
           // An input that has reached the old generation may not be collected for hours.
-          .expireAfterAccess(ResponseCache.UNUSED_KEPT_FOR)
+          .expireAfterAccess(Views.BODY_KEPT_FOR)
           .maximumWeight(Math.min(RequestLimits.ENCODED_BYTES_MAX, Heap.RESPONSE_CACHE_BYTES))
-          .weigher((byte[] plain, byte[] gzip) -> ResponseCache.ENTRY_OVERHEAD_BYTES + gzip.length)
+          .weigher((byte[] plain, byte[] gzip) -> ENTRY_BYTES + gzip.length)
           .buildAsync();
 
   private GzipCache() {}

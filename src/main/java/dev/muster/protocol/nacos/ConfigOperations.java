@@ -1,5 +1,7 @@
 package dev.muster.protocol.nacos;
 
+import dev.muster.config.delivery.Watchlist.Difference;
+import dev.muster.service.config.BatchPollService.Changes;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.muster.compat.nacos.NacosFields;
@@ -182,15 +184,14 @@ class ConfigOperations {
     known.forEach((id, revision) -> revisions.merge(id.key().path(), revision, Math::min));
     var ids = known.keySet().stream().collect(Collectors.groupingBy(ConfigId::key));
     return polls
-        .<ChangedItem>await(
+        .await(
             call,
-            revisions,
-            false,
-            ReadOptions.LOCAL.waitingFor(List.of(), timeout),
-            (key, item) -> item.get())
-        .map(batch -> {
+            new BatchPollService.Items(revisions, false, null),
+            List.of(),
+            ReadOptions.LOCAL.waitingFor(List.of(), timeout))
+        .map(results -> {
           Map<ConfigId, Long> changed = new LinkedHashMap<>();
-          for (ChangedItem item : batch.get().changed()) {
+          for (Difference item : Objects.requireNonNullElse(results.get().own().value(), Changes.NONE).items()) {
             ids.getOrDefault(new ItemKey(item.namespace(), item.name()), List.of())
                 .forEach(id -> changed.put(id, item.revision()));
           }

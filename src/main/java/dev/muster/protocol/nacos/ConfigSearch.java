@@ -108,16 +108,8 @@ class ConfigSearch {
             AtomicReference<@Nullable String>::new,
             next ->
                 configs
-                    .<ItemPage>list(
-                        call,
-                        namespace,
-                        new ItemFilter("", Map.of(), null, null),
-                        withContent,
-                        new Cursor(CURSOR_LISTING, next.get(), "", RequestLimits.PAGE_ITEMS_MAX),
-                        ReadOptions.LOCAL,
-                        "",
-                        (key, page) -> page.get())
-                    .map(Versioned::get)
+                    .page(call, namespace, withContent, new Cursor(CURSOR_LISTING, next.get(), "", RequestLimits.PAGE_ITEMS_MAX))
+.map(Versioned::get)
                     .invoke(page -> next.set(page.next())))
         .whilst(page -> page.next() != null)
         .onItem()

@@ -11,7 +11,7 @@ import dev.muster.compat.nacos.NacosInstances;
 import dev.muster.compat.nacos.ServiceId;
 import dev.muster.error.ErrorCode;
 import dev.muster.format.json.Json;
-import dev.muster.protocol.http.ResponseCache;
+import dev.muster.service.watch.Views;
 import dev.muster.service.Call;
 import dev.muster.service.Versioned;
 import dev.muster.service.discovery.CatalogService;
@@ -38,11 +38,11 @@ class NamingOperations {
   private static final int CLUSTERS_CHARS_MAX = 1_024;
 
   private final CatalogService catalog;
-  private final ResponseCache cache;
+  private final Views views;
 
-  NamingOperations(CatalogService catalog, ResponseCache cache) {
+  NamingOperations(CatalogService catalog, Views views) {
     this.catalog = catalog;
-    this.cache = cache;
+    this.views = views;
   }
 
   /** Selects enabled instances. {@code clusters} is a comma-separated list, or empty for all. */
@@ -105,9 +105,7 @@ class NamingOperations {
   Uni<byte[]> body(Call call, InstanceQuery query, String format, Function<RawValue, Object> wrap) {
     Function<ServiceView, Observation<byte[]>> render =
         view ->
-            cache.observe(
-                format + query,
-                view,
+            view.observe(views, format + query,
                 System.currentTimeMillis() / 1_000,
                 view.isLarge(),
                 () -> Json.encode(wrap.apply(raw(observe(query, view).value().get()))));
@@ -193,7 +191,7 @@ class NamingOperations {
   }
 
   private Observation<byte[]> observe(InstanceQuery query, ServiceView view) {
-    return cache.observe("nacos\n" + query, view, 0, view.isLarge(), () -> select(query, view));
+    return view.observe(views, "nacos\n" + query, 0, view.isLarge(), () -> select(query, view));
   }
 
   private static RawValue raw(byte[] json) {

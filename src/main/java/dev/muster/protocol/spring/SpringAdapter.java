@@ -1,5 +1,8 @@
 package dev.muster.protocol.spring;
 
+import dev.muster.service.config.effective.Encoding;
+import dev.muster.service.config.effective.EffectiveRead;
+import dev.muster.service.config.effective.EffectiveService.Resolved;
 import dev.muster.access.identity.Identity;
 import dev.muster.config.effective.layer.ClientSpec;
 import dev.muster.config.effective.merge.EffectiveConfig;
@@ -7,9 +10,8 @@ import dev.muster.config.effective.merge.SpringEnvironment;
 import dev.muster.config.item.Content;
 import dev.muster.error.MusterException;
 import dev.muster.protocol.http.Authenticator;
-import dev.muster.protocol.http.CachingRenderer;
 import dev.muster.protocol.http.HttpResult;
-import dev.muster.protocol.http.ResponseCache;
+import dev.muster.service.watch.Views;
 import dev.muster.protocol.http.adapter.Exchange;
 import dev.muster.protocol.http.adapter.HttpAdapter;
 import dev.muster.protocol.http.adapter.SpringBootErrors;
@@ -18,7 +20,6 @@ import dev.muster.service.RequestLimits;
 import dev.muster.service.Workers;
 import dev.muster.service.cluster.ReplicaStatus;
 import dev.muster.service.config.ItemKey;
-import dev.muster.service.config.Renderer;
 import dev.muster.service.config.Tracking;
 import dev.muster.service.config.effective.AppQuery;
 import dev.muster.service.config.effective.ConfigServerSettings;
@@ -54,7 +55,7 @@ public class SpringAdapter extends HttpAdapter {
   private final ConfigServerSettings settings;
   private final EffectiveService configurations;
   private final FallbackService files;
-  private final ResponseCache cache;
+  
   private final Labels labels;
   private final ReplicaStatus replica;
   private final Authenticator authenticator;
@@ -64,7 +65,6 @@ public class SpringAdapter extends HttpAdapter {
       Support support,
       EffectiveService configurations,
       FallbackService files,
-      ResponseCache cache,
       ConfigServerSettings settings,
       CipherEndpoints cipherEndpoints,
       Labels labels,
@@ -74,7 +74,7 @@ public class SpringAdapter extends HttpAdapter {
     this.settings = settings;
     this.configurations = configurations;
     this.files = files;
-    this.cache = cache;
+    
     this.labels = labels;
     this.replica = replica;
     this.authenticator = support.authenticator();
@@ -129,37 +129,16 @@ public class SpringAdapter extends HttpAdapter {
     ConfigRequest request = ConfigRequest.of(exchange, label);
     ClientSpec client = select(exchange, request);
     boolean v2 = exchange.header("Accept").contains(V2_MEDIA_TYPE);
-    Supplier<Renderer<EffectiveConfig, byte[]>> renderer =
+    Supplier<Encoding> encoding =
         () -> {
           String commit = requireServed(exchange, request, client);
           var encoder = new EnvironmentEncoder(request, client.namespace(), v2, commit);
-          return new CachingRenderer<>(
-              cache,
+          return new Encoding(
               encoder.toString(),
               effective -> encoder.encode(effective.layers(), withOverrides(effective)));
         };
-    return resolve(
-            exchange, client, v2 ? V2_MEDIA_TYPE : HttpResult.JSON, new LateRenderer<>(renderer))
+    return resolve(exchange, client, v2 ? V2_MEDIA_TYPE : HttpResult.JSON, encoding)
         .map(result -> result.withHeader("Muster-Namespace", client.namespace()));
-  }
-
-  /** Chooses its renderer only once the state has been read. */
-  private record LateRenderer<T>(Supplier<Renderer<T, byte[]>> renderer)
-      implements Renderer<T, byte[]> {
-    @Override
-    public byte[] render(@Nullable CacheKey key, Supplier<T> result) {
-      return renderer.get().render(key, result);
-    }
-
-    @Override
-    public boolean isCached(CacheKey key) {
-      return renderer.get().isCached(key);
-    }
-
-    @Override
-    public int size(byte[] rendered) {
-      return rendered.length;
-    }
   }
 
   private @Nullable String requireServed(
@@ -171,14 +150,13 @@ public class SpringAdapter extends HttpAdapter {
     ConfigRequest request = ConfigRequest.ofFileName(exchange, label);
     ClientSpec client = select(exchange, request);
     var view = new MergedView(extension, resolvesPlaceholders(exchange));
-    Supplier<Renderer<EffectiveConfig, byte[]>> renderer =
+    Supplier<Encoding> encoding =
         () -> {
           requireServed(exchange, request, client);
-          return new CachingRenderer<>(
-              cache, view.toString(), effective -> view.encode(withOverrides(effective)));
+          return new Encoding( view.toString(), effective -> view.encode(withOverrides(effective)));
         };
     String type = extension.equals("json") ? HttpResult.JSON : TEXT;
-    return resolve(exchange, client, type, new LateRenderer<>(renderer));
+    return resolve(exchange, client, type, encoding);
   }
 
   private SpringEnvironment withOverrides(EffectiveConfig effective) {
@@ -189,14 +167,14 @@ public class SpringAdapter extends HttpAdapter {
       Exchange exchange,
       ClientSpec client,
       String type,
-      Renderer<EffectiveConfig, byte[]> renderer) {
+      Supplier<Encoding> encoding) {
     AppQuery query = new AppQuery(client, false, false);
-    Tracking tracking = new Tracking("", !exchange.isHead());
+    var read = new EffectiveRead(query, false, true, new Tracking("", !exchange.isHead()), encoding);
     // These clients do not poll, and would keep a stale result.
     return replica
         .readLatest(options ->
-            configurations.resolve(exchange.call(), query, true, options, tracking, renderer))
-        .map(result -> ok(type, Bytes.wrap(result.get().configuration())));
+            configurations.resolve(read, Resolved::configuration).run(exchange.call(), options))
+        .map(result -> ok(type, Bytes.wrap(result.get())));
   }
 
   private Uni<HttpResult> file(Exchange exchange, @Nullable String label, String path) {

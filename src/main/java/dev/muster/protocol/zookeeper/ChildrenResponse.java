@@ -1,7 +1,7 @@
 package dev.muster.protocol.zookeeper;
 
 import dev.muster.compat.zookeeper.read.ZnodeReader;
-import dev.muster.protocol.http.ResponseCache;
+import dev.muster.service.watch.Views;
 import dev.muster.store.core.Bytes;
 import java.io.IOException;
 import java.util.Arrays;
@@ -21,10 +21,10 @@ import org.jspecify.annotations.Nullable;
  */
 record ChildrenResponse(Bytes names, @Nullable Stat stat) implements WriteOnlyRecord {
   static ChildrenResponse of(
-      ResponseCache cache, String path, ZnodeReader.Children children, @Nullable Stat stat) {
+      Views views, String path, ZnodeReader.Children children, @Nullable Stat stat) {
     Supplier<byte[]> encode = () -> encode(children.names().get());
     Object source = children.source();
-    byte[] names = source == null ? encode.get() : cache.bytes("znode " + path, source, encode);
+    byte[] names = source == null ? encode.get() : views.encoded("znode " + path, source, encode);
     return new ChildrenResponse(Bytes.wrap(names), stat);
   }
 

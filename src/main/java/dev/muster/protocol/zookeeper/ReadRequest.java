@@ -3,7 +3,7 @@ package dev.muster.protocol.zookeeper;
 import dev.muster.compat.zookeeper.model.KeeperCode;
 import dev.muster.compat.zookeeper.model.ZnodeException;
 import dev.muster.compat.zookeeper.read.ZnodeReader;
-import dev.muster.protocol.http.ResponseCache;
+import dev.muster.service.watch.Views;
 import dev.muster.store.core.Bytes;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
 /** A decoded read: whether it sets a watch, and how to compute its response. */
 record ReadRequest(boolean watches, Function<ZnodeReader, Record> response) {
   /** Returns null if the opcode is not a read. */
-  static @Nullable ReadRequest decode(int type, InputArchive in, ResponseCache cache)
+  static @Nullable ReadRequest decode(int type, InputArchive in, Views views)
       throws IOException {
     return switch (type) {
       case OpCode.EXISTS -> {
@@ -38,10 +38,10 @@ record ReadRequest(boolean watches, Function<ZnodeReader, Record> response) {
             watch,
             reader -> new ExistsResponse(Jute.stat(reader.exists(request.getPath(), watch))));
       }
-      case OpCode.GET_DATA, OpCode.GET_CHILDREN -> of(ZooKeeperOperation.read(type, in), cache);
+      case OpCode.GET_DATA, OpCode.GET_CHILDREN -> of(ZooKeeperOperation.read(type, in), views);
       case OpCode.GET_CHILDREN_2 -> {
         var request = Jute.read(new GetChildren2Request(), in);
-        yield children(request.getPath(), request.getWatch(), true, cache);
+        yield children(request.getPath(), request.getWatch(), true, views);
       }
       case OpCode.GET_ACL -> {
         String path = Jute.read(new GetACLRequest(), in).getPath();
@@ -60,19 +60,19 @@ record ReadRequest(boolean watches, Function<ZnodeReader, Record> response) {
       case OpCode.MULTI_READ -> {
         List<ZooKeeperOperation> all = MultiRecord.read(in, false);
         yield new ReadRequest(
-            all.stream().anyMatch(each -> of(each, cache).watches()),
-            reader -> multi(reader, all, cache));
+            all.stream().anyMatch(each -> of(each, views).watches()),
+            reader -> multi(reader, all, views));
       }
       default -> null;
     };
   }
 
-  private static ReadRequest of(ZooKeeperOperation operation, ResponseCache cache) {
+  private static ReadRequest of(ZooKeeperOperation operation, Views views) {
     if (operation.request() instanceof GetDataRequest request) {
       return new ReadRequest(request.getWatch(), reader -> data(reader, request));
     }
     var request = (GetChildrenRequest) operation.request();
-    return children(request.getPath(), request.getWatch(), false, cache);
+    return children(request.getPath(), request.getWatch(), false, views);
   }
 
   private static Record data(ZnodeReader reader, GetDataRequest request) {
@@ -82,13 +82,13 @@ record ReadRequest(boolean watches, Function<ZnodeReader, Record> response) {
   }
 
   private static ReadRequest children(
-      String path, boolean watch, boolean withStat, ResponseCache cache) {
+      String path, boolean watch, boolean withStat, Views views) {
     return new ReadRequest(
         watch,
         reader -> {
           var children = reader.children(path, watch);
           return ChildrenResponse.of(
-              cache, path, children.value(), withStat ? Jute.stat(children.stat()) : null);
+              views, path, children.value(), withStat ? Jute.stat(children.stat()) : null);
         });
   }
 
@@ -98,7 +98,7 @@ record ReadRequest(boolean watches, Function<ZnodeReader, Record> response) {
   }
 
   private static Record multi(
-      ZnodeReader reader, List<ZooKeeperOperation> operations, ResponseCache cache) {
+      ZnodeReader reader, List<ZooKeeperOperation> operations, Views views) {
     List<MultiRecord.Result> results = new ArrayList<>();
     long bytes = 0;
     for (ZooKeeperOperation each : operations) {
@@ -106,7 +106,7 @@ record ReadRequest(boolean watches, Function<ZnodeReader, Record> response) {
         throw new ZnodeException(KeeperCode.BAD_ARGUMENTS);
       }
       try {
-        Record body = of(each, cache).response().apply(reader);
+        Record body = of(each, views).response().apply(reader);
         bytes += approximateBytes(body);
         results.add(new MultiRecord.Result(each.type(), KeeperCode.OK, body));
       } catch (ZnodeException error) {

@@ -2,7 +2,7 @@ package dev.muster.protocol.zookeeper;
 
 import dev.muster.compat.zookeeper.ZnodeService;
 import dev.muster.compat.zookeeper.read.ConsistentView;
-import dev.muster.protocol.http.ResponseCache;
+import dev.muster.service.watch.Views;
 import dev.muster.protocol.zookeeper.ZooKeeperServer.InstanceListener;
 import dev.muster.protocol.zookeeper.sasl.SaslAuthenticator;
 import io.micrometer.core.instrument.Timer;
@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 /** The state that all connections of a node share. Thread-safe. */
 final class ServerContext {
   private final ZnodeService znodes;
-  private final ResponseCache responses = new ResponseCache();
+  private final Views responses = new Views();
   private final ZooKeeperSettings settings;
   private final @Nullable SaslAuthenticator sasl;
 
@@ -44,7 +44,7 @@ final class ServerContext {
     return znodes;
   }
 
-  ResponseCache responses() {
+  Views responses() {
     return responses;
   }
 

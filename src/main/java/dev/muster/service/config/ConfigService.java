@@ -24,7 +24,7 @@ import dev.muster.service.NamespaceChecks;
 import dev.muster.service.Versioned;
 import dev.muster.service.Visibility;
 import dev.muster.service.Workers;
-import dev.muster.service.config.Renderer.CacheKey;
+import dev.muster.service.watch.Views;
 import dev.muster.service.watch.BlockingQueries;
 import dev.muster.service.watch.Observation;
 import dev.muster.service.watch.ReadOptions;
@@ -49,10 +49,12 @@ import org.jspecify.annotations.Nullable;
 @Singleton
 public class ConfigService {
   private final BlockingQueries queries;
-  private final SecretAccess secrets;
+  private final Views views;
+ private final SecretAccess secrets;
   private final DeliveryTracker tracker;
 
-  ConfigService(BlockingQueries queries, SecretAccess secrets, DeliveryTracker tracker) {
+  ConfigService(BlockingQueries queries, Views views, SecretAccess secrets, DeliveryTracker tracker) {
+ this.views = views;
     this.queries = queries;
     this.secrets = secrets;
     this.tracker = tracker;
@@ -197,7 +199,7 @@ public class ConfigService {
   }
 
   /** Lists the published items that the caller may read. The content of secrets is left out. */
-  public <R> Uni<Versioned<R>> list(
+  public Uni<Versioned<byte[]>> list(
       Call call,
       String namespace,
       ItemFilter filter,
@@ -205,37 +207,24 @@ public class ConfigService {
       Cursor cursor,
       ReadOptions options,
       String view,
-      Renderer<ItemPage, R> renderer) {
+      Function<ItemPage, byte[]> encode) {
     Path folder = ConfigPages.folder(NamespaceChecks.requireName(namespace), filter.prefix());
     var listing =
         new Listing(call, Addresses.itemPrefix(namespace, filter.prefix()), options.linearizable());
-    StateQuery<R> query =
-        state -> {
-          NamespaceChecks.requireExists(state, namespace);
+    StateQuery<byte[]> query = state -> {
+ NamespaceChecks.requireExists(state, namespace);
           Visibility visibility = listing.visibility();
           Node node = state.tree().find(folder);
           long version = state.tree().subtreeRevision(folder);
-          Supplier<ItemPage> build =
-              () -> {
-                ConfigPages.Page page =
-                    ConfigPages.page(
-                        state, filter.select(namespace, cursor, withContent, visibility));
-                return new ItemPage(
-                    namespace,
-                    page.items().stream()
-                        .map(item -> Item.of(item.name(), item.node(), item.node(), withContent))
-                        .toList(),
-                    page.more() ? cursor.next(page.last()) : null,
-                    version,
-                    visibility.flag());
-              };
-          CacheKey key =
-              node == null || filter.isSearch() || visibility.isFiltered()
-                  ? null
-                  : new CacheKey("list\n" + withContent + cursor.limit() + "\n" + cursor, node);
-          return Observation.of(version, () -> renderer.render(key, build))
-              .slowIf(
-                  node != null && (visibility.isFiltered() || filter.isSlow(node, withContent)));
+          Supplier<byte[]> json =
+              () -> encode.apply(page(state, namespace, filter, withContent, cursor, visibility));
+          boolean isSlow =
+              node != null && (visibility.isFiltered() || filter.isSlow(node, withContent));
+          if (node == null || filter.isSearch() || visibility.isFiltered()) {
+            return Observation.of(version, json).slowIf(isSlow);
+          }
+          String key = "list\n" + withContent + cursor.limit() + "\n" + cursor;
+          return views.observe(key, node, 0, version, isSlow, json);
         };
     return listing
         .start()
@@ -250,6 +239,29 @@ public class ConfigService {
                   : Subscription.NONE;
           return queries.poll(call, options, WatchPoint.subtree(folder), subscription, query);
         });
+  }
+
+  /** Like {@link #list}, for one page of a whole namespace, without waiting. */
+  public Uni<Versioned<ItemPage>> page(Call call, String namespace, boolean withContent, Cursor cursor) {
+    var all = new ItemFilter("", Map.of(), null, null);
+    var listing = new Listing(call, Addresses.itemPrefix(NamespaceChecks.requireName(namespace), ""), false);
+    Function<State, ItemPage> read =
+        state -> {
+          NamespaceChecks.requireExists(state, namespace);
+          return page(state, namespace, all, withContent, cursor, listing.visibility());
+        };
+    return listing.start().run(() -> queries.readOnWorker(call, ReadOptions.LOCAL, read));
+  }
+
+  private static ItemPage page(
+      State state, String namespace, ItemFilter filter, boolean withContent, Cursor cursor, Visibility visibility) {
+    ConfigPages.Page page = ConfigPages.page(state, filter.select(namespace, cursor, withContent, visibility));
+    return new ItemPage(
+        namespace,
+        page.items().stream().map(item -> Item.of(item.name(), item.node(), item.node(), withContent)).toList(),
+        page.more() ? cursor.next(page.last()) : null,
+        state.tree().subtreeRevision(ConfigPages.folder(namespace, filter.prefix())),
+        visibility.flag());
   }
 
   /** Reads or awaits the names of all items with a prefix. A missing namespace has none. */

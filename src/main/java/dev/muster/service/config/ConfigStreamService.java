@@ -14,7 +14,9 @@ import dev.muster.service.Call;
 import dev.muster.service.Listing;
 import dev.muster.service.NamespaceChecks;
 import dev.muster.service.Versioned;
-import dev.muster.service.config.Renderer.CacheKey;
+import dev.muster.service.watch.Views;
+import java.util.function.Function;
+import java.util.function.Supplier;
 import dev.muster.service.watch.BlockingQueries;
 import dev.muster.service.watch.ChangeStream;
 import dev.muster.service.watch.ReadOptions;
@@ -39,9 +41,11 @@ import org.jspecify.annotations.Nullable;
 public class ConfigStreamService {
   private final ReplicatedStore store;
   private final BlockingQueries queries;
-  private final DeliveryTracker tracker;
+  private final Views views;
+ private final DeliveryTracker tracker;
 
-  ConfigStreamService(ReplicatedStore store, BlockingQueries queries, DeliveryTracker tracker) {
+  ConfigStreamService(ReplicatedStore store, BlockingQueries queries, Views views, DeliveryTracker tracker) {
+ this.views = views;
     this.store = store;
     this.queries = queries;
     this.tracker = tracker;
@@ -49,7 +53,7 @@ public class ConfigStreamService {
 
   /** A stream's settings. {@code after} is the revision to resume after, or -1 for now. */
   public record StreamOptions(
-      ReadOptions read, long after, boolean withContent, String view, Renderer<Item, ?> renderer) {}
+      ReadOptions read, long after, boolean withContent, String view, Function<Item, byte[]> encode) {}
 
   public record ItemDeleted(String name, long revision) {}
 
@@ -122,19 +126,18 @@ public class ConfigStreamService {
     };
   }
 
-  private Object put(Call call, String namespace, String name, Event event, StreamOptions options) {
+  private byte[] put(Call call, String namespace, String name, Event event, StreamOptions options) {
     Node node = event.node();
     Node published =
         Rollouts.isRolloutPath(event.path()) ? Configs.find(store.local(), namespace, name) : node;
     if (options.withContent && mayBePastOfSecret(namespace, name, node)) {
-      return options.renderer.render(null, () -> Item.of(name, published, node, false).asSecret());
+      return options.encode.apply(Item.of(name, published, node, false).asSecret());
     }
     if (options.withContent && !ItemMetadata.isSecret(node.attributes())) {
       tracker.delivered(call, namespace, name, 0, node.stat().modifiedRevision());
     }
-    return options.renderer.render(
-        options.withContent ? new CacheKey("event\n" + event.path(), node) : null,
-        () -> Item.of(name, published, node, options.withContent));
+    Supplier<byte[]> json = () -> options.encode.apply(Item.of(name, published, node, options.withContent));
+    return options.withContent ? views.encoded("event\n" + event.path(), node, json) : json.get();
   }
 
   /** A stream that resumes replays events from memory, which are not encrypted afterwards. */

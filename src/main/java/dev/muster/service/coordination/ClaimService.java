@@ -17,7 +17,7 @@ import dev.muster.service.ServiceOperation;
 import dev.muster.service.Versioned;
 import dev.muster.service.watch.BlockingQueries;
 import dev.muster.service.watch.ReadOptions;
-import dev.muster.service.watch.Wait;
+import dev.muster.service.watch.ConditionWait;
 import dev.muster.service.watch.WaitingCalls;
 import dev.muster.service.watch.WatchPoint;
 import dev.muster.store.core.Event;
@@ -166,7 +166,7 @@ public class ClaimService {
   }
 
   /** One call to {@link #acquire}. It waits until the session's queue entry is deleted. */
-  private final class Acquisition extends Wait<State> {
+  private final class Acquisition extends ConditionWait<State> {
 
     private final List<SyncKey> keys;
     private final Participant participant;
@@ -218,17 +218,16 @@ public class ClaimService {
 
     @Override
     protected void await() {
-      watch(WatchPoint.node(keys.get(0).waiterPath(participant.session())), queuedRevision);
+      // Any other change is another call of the session that repeats the claim.
+      watch(
+          WatchPoint.node(keys.get(0).waiterPath(participant.session())),
+          queuedRevision,
+          batch -> batch.events().stream().anyMatch(event -> event.type() == Event.Type.DELETED));
     }
 
     @Override
-    protected void changed(WatchPoint point, Changes changes) {
-      if (changes instanceof Changes.Batch batch
-          && batch.events().stream().noneMatch(event -> event.type() == Event.Type.DELETED)) {
-        watch(point, batch.upTo()); // Another call of the session repeated the claim.
-      } else {
-        finish(latest());
-      }
+    protected void changed() {
+      finish(latest());
     }
 
     @Override

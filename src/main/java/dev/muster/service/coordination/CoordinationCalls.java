@@ -1,5 +1,8 @@
 package dev.muster.service.coordination;
 
+import dev.muster.service.watch.Read;
+import dev.muster.service.watch.Watch;
+import dev.muster.subscription.Subscription;
 import dev.muster.access.permission.Address;
 import dev.muster.coordination.PrimitiveKey;
 import dev.muster.coordination.SessionEpochs;
@@ -15,7 +18,7 @@ import dev.muster.service.watch.BlockingQueries;
 import dev.muster.service.watch.Observation;
 import dev.muster.service.watch.ReadOptions;
 import dev.muster.service.watch.StateQuery;
-import dev.muster.service.watch.Wait;
+import dev.muster.service.watch.ConditionWait;
 import dev.muster.service.watch.WatchPoint;
 import dev.muster.store.core.Node;
 import dev.muster.store.core.Path;
@@ -97,8 +100,15 @@ class CoordinationCalls {
 
   <T> Uni<Versioned<T>> poll(
       Call call, PrimitiveKey key, ReadOptions options, WatchPoint point, StateQuery<T> query) {
-    return call.perform(Action.READ, address(key))
-        .run(() -> queries.poll(call, options, point, inNamespace(key.namespace(), query)));
+    return read(key, point, query).run(call, options);
+  }
+
+  <T> Read<T> read(PrimitiveKey key, WatchPoint point, StateQuery<T> query) {
+    StateQuery<T> checked = inNamespace(key.namespace(), query);
+    return new Read<>(
+        queries,
+        (call, options) -> call.perform(Action.READ, address(key)),
+        (call, options) -> new Watch<>(call, options, point, Subscription.NONE, checked));
   }
 
   private static <T> StateQuery<T> inNamespace(String namespace, StateQuery<T> query) {
@@ -137,7 +147,7 @@ class CoordinationCalls {
       Duration timeout,
       Predicate<State> condition,
       Function<State, List<WatchPoint>> points) {
-    return new Wait<State>(queries, call) {
+    return new ConditionWait<State>(queries, call) {
       @Override
       protected void await() {
         State state = latest();
@@ -148,11 +158,7 @@ class CoordinationCalls {
         }
       }
 
-      @Override
-      protected void changed(WatchPoint point, Changes changes) {
-        unwatchAll();
-        await();
-      }
+      
 
       @Override
       protected State timedOut() {

@@ -1,5 +1,7 @@
 package dev.muster.service.coordination;
 
+import dev.muster.service.watch.Read;
+import java.util.function.Function;
 import static dev.muster.service.coordination.CoordinationCalls.address;
 
 import com.fasterxml.jackson.databind.util.RawValue;
@@ -83,18 +85,17 @@ public class GroupService {
                 (page, next) -> new GroupPage(page, next, filtered)));
   }
 
-  public Uni<Versioned<GroupDetail>> get(
-      Call call, PrimitiveKey key, Cursor cursor, ReadOptions options) {
-    StateQuery<GroupDetail> query =
+  public Read<byte[]> get(PrimitiveKey key, Cursor cursor, Function<GroupDetail, byte[]> encode) {
+ StateQuery<byte[]> query =
         state -> {
           Node group = key.find(state);
           NavigableMap<String, Node> members = CoordinationCalls.children(group);
           return CoordinationCalls.stableIfEmpty(
               cursor.after().isEmpty() && members.isEmpty(),
-              Observation.ofSubtree(group, () -> detail(key, members, cursor))
+              Observation.ofSubtree(group, () -> encode.apply(detail(key, members, cursor)))
                   .slowIf(group != null && group.subtreeBytes() > Workers.INLINE_BYTES_MAX));
         };
-    return calls.poll(call, key, options, WatchPoint.subtree(key.path()), query);
+    return calls.read(key, WatchPoint.subtree(key.path()), query);
   }
 
   public Uni<Versioned<ChangeStream>> watch(

@@ -15,7 +15,7 @@ import dev.muster.service.watch.BlockingQueries;
 import dev.muster.service.watch.Observation;
 import dev.muster.service.watch.ReadOptions;
 import dev.muster.service.watch.StateQuery;
-import dev.muster.service.watch.Wait;
+import dev.muster.service.watch.ConditionWait;
 import dev.muster.service.watch.WatchPoint;
 import dev.muster.store.core.Bytes;
 import dev.muster.store.core.Node;
@@ -139,7 +139,7 @@ public class QueueService {
   }
 
   /** Waits until the session can claim an item. */
-  private final class ItemWait extends Wait<Optional<Queues.ClaimedItem>> {
+  private final class ItemWait extends ConditionWait<Optional<Queues.ClaimedItem>> {
     private final PrimitiveKey key;
     private final Participant participant;
 
@@ -177,10 +177,7 @@ public class QueueService {
       }
     }
 
-    @Override
-    protected void changed(WatchPoint point, Changes changes) {
-      await();
-    }
+    
 
     @Override
     protected Optional<Queues.ClaimedItem> timedOut() {

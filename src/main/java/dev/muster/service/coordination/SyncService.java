@@ -1,5 +1,6 @@
 package dev.muster.service.coordination;
 
+import dev.muster.service.watch.Read;
 import static dev.muster.service.coordination.CoordinationCalls.address;
 
 import dev.muster.coordination.CoordinationLimits;
@@ -83,8 +84,8 @@ public class SyncService {
         call, namespace, SyncKind.ELECTION, cursor, options, SyncViews::summary, ElectionPage::new);
   }
 
-  public Uni<Versioned<Election>> getElection(Call call, SyncKey key, ReadOptions options) {
-    return get(call, key, options, SyncViews::election);
+  public Read<byte[]> getElection(SyncKey key, Function<Election, byte[]> encode) {
+ return read(key, views -> encode.apply(views.election()));
   }
 
   public Uni<Versioned<SemaphorePage>> listSemaphores(
@@ -166,12 +167,16 @@ public class SyncService {
 
   private <T> Uni<Versioned<T>> get(
       Call call, SyncKey key, ReadOptions options, Function<SyncViews, T> view) {
-    StateQuery<T> query =
+ return read(key, view).run(call, options);
+ }
+
+ private <T> Read<T> read(SyncKey key, Function<SyncViews, T> view) {
+ StateQuery<T> query =
         state -> {
           Synchronizer sync = find(state, key);
           return Observation.ofSubtree(sync.node(), () -> view.apply(new SyncViews(state, sync)));
         };
-    return calls.poll(call, key.primitiveKey(), options, WatchPoint.subtree(key.path()), query);
+    return calls.read(key.primitiveKey(), WatchPoint.subtree(key.path()), query);
   }
 
   private static Synchronizer find(State state, SyncKey key) {

@@ -1,5 +1,9 @@
 package dev.muster.service.discovery;
 
+import dev.muster.service.watch.Read;
+import dev.muster.service.watch.Watch;
+import java.util.function.BiFunction;
+import dev.muster.service.Visibility;
 import dev.muster.access.permission.Address;
 import dev.muster.discovery.catalog.Selection;
 import dev.muster.discovery.catalog.ServiceSettings;
@@ -72,12 +76,8 @@ public class CatalogService {
   public record RegisteredInstance(InstanceView view, Bytes json, boolean callerSpecific) {}
 
   /** Lists the services that the caller may read, in one namespace or in all. */
-  public <T> Uni<Versioned<T>> list(
-      Call call,
-      @Nullable String namespace,
-      ReadOptions options,
-      Function<ServiceSet, Observation<T>> render) {
-    return services(call, namespace, null, options.linearizable(), options, render);
+  public <T> Read<T> list(@Nullable String namespace, Function<ServiceSet, Observation<T>> render) {
+    return services(namespace, null, false, render);
   }
 
   /**
@@ -90,15 +90,10 @@ public class CatalogService {
       @Nullable String service,
       ReadOptions options,
       Function<ServiceSet, Observation<T>> render) {
-    return services(call, namespace, service, true, options, render);
+    return services(namespace, service, true, render).run(call, options);
   }
 
-  private <T> Uni<Versioned<T>> services(
-      Call call,
-      @Nullable String namespace,
-      @Nullable String service,
-      boolean isComplete,
-      ReadOptions options,
+  private <T> Read<T> services(@Nullable String namespace, @Nullable String service, boolean isComplete,
       Function<ServiceSet, Observation<T>> render) {
     Path path;
     Address address;
@@ -115,15 +110,22 @@ public class CatalogService {
       path = InstanceKey.servicePath(namespace, service);
       address = Addresses.service(namespace, service);
     }
-    var listing = new Listing(call, address, isComplete);
-    StateQuery<T> query =
-        state -> {
-          if (namespace != null) {
-            NamespaceChecks.requireExists(state, namespace);
-          }
-          return render.apply(new ServiceSet(state, path, store::events, listing.visibility()));
-        };
-    return listing.start().run(() -> queries.poll(call, options, WatchPoint.subtree(path), query));
+    BiFunction<Call, ReadOptions, Listing> listing =
+        (call, options) -> new Listing(call, address, isComplete || options.linearizable());
+    return new Read<>(
+        queries,
+        listing.andThen(Listing::start),
+        (call, options) -> {
+          StateQuery<T> query =
+              state -> {
+                if (namespace != null) {
+                  NamespaceChecks.requireExists(state, namespace);
+                }
+                Visibility visibility = listing.apply(call, options).visibility();
+                return render.apply(new ServiceSet(state, path, store::events, visibility));
+              };
+          return new Watch<>(call, options, WatchPoint.subtree(path), Subscription.NONE, query);
+        });
   }
 
   /** Streams the creation and deletion of services. */
@@ -154,21 +156,36 @@ public class CatalogService {
       ReadOptions options,
       @Nullable String view,
       Function<ServiceView, Observation<T>> render) {
-    Path path = key.path();
+    Read<T> read = instances(key, (_, _) -> view, render);
+    return read.operation()
+        .apply(call, options)
+        .run(() -> {
+          Supplier<Uni<Versioned<T>>> poll = () -> queries.poll(read.watch().apply(call, options));
+          boolean waits = !options.timeout().isZero();
+          return view == null
+              ? readers.trackInstances(call, key.path().toString(), waits, poll)
+              : poll.get();
+        });
+  }
+
+  /** Like the method above, for a read that any caller can run. */
+  public <T> Read<T> instances(
+      ServiceKey key,
+      BiFunction<Call, ReadOptions, @Nullable String> view,
+      Function<ServiceView, Observation<T>> render) {
+    WatchPoint point = WatchPoint.subtree(key.path());
+    Address address = key.address();
     StateQuery<T> query =
         state -> {
           NamespaceChecks.requireExists(state, key.namespace());
           return render.apply(ServiceView.at(state, key.namespace(), key.name()));
         };
-    return call.perform(Action.READ, key.address())
-        .run(() -> {
-          Subscription subscription = track(call, path, options, view);
-          Supplier<Uni<Versioned<T>>> read =
-              () -> queries.poll(call, options, WatchPoint.subtree(path), subscription, query);
-          boolean waits = !options.timeout().isZero();
-          return view == null
-              ? readers.trackInstances(call, path.toString(), waits, read)
-              : read.get();
+    return new Read<>(
+        queries,
+        (call, options) -> call.perform(Action.READ, address),
+        (call, options) -> {
+          Subscription subscription = track(call, point.path(), options, view.apply(call, options));
+          return new Watch<>(call, options, point, subscription, query);
         });
   }
 

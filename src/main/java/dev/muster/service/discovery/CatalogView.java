@@ -1,5 +1,8 @@
 package dev.muster.service.discovery;
 
+import dev.muster.service.watch.Views;
+import dev.muster.service.watch.Observation;
+import java.util.function.Supplier;
 import dev.muster.service.Versioned;
 import dev.muster.service.Workers;
 import dev.muster.store.core.Node;
@@ -26,6 +29,16 @@ public abstract sealed class CatalogView permits ServiceView, ServiceSet, Namesp
   /** Returns an object that stays the same ({@code ==}) until the content changes. */
   public Object identity() {
     return node == null ? EMPTY : node;
+  }
+
+  /**
+   * Observes a response that identical requests share. It is encoded once for each change.
+   *
+   * @param variant changes with any data outside this view that the response depends on
+   */
+  public Observation<byte[]> observe(
+      Views views, String key, long variant, boolean isSlow, Supplier<byte[]> encode) {
+    return views.observe(key, identity(), variant, version(), isSlow, encode);
   }
 
   /** Returns whether other callers may see other content, so that no encoding can be shared. */

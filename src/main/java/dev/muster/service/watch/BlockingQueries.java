@@ -1,5 +1,6 @@
 package dev.muster.service.watch;
 
+import java.util.List;
 import dev.muster.error.ErrorCode;
 import dev.muster.error.MusterException;
 import dev.muster.service.Call;
@@ -27,12 +28,14 @@ import org.jspecify.annotations.Nullable;
 /** Runs reads at the requested consistency, and long polls. */
 @Singleton
 public class BlockingQueries {
-  private final ReplicatedStore store;
+  private static final Executor POOL = task -> Infrastructure.getDefaultWorkerPool().execute(task);
+
+ private final ReplicatedStore store;
   private final WaitingCalls waiting;
   private final Vertx vertx;
   private final SharedReads reads;
   private final SharedBuilds<State> builds;
-  private final PollWorkers pollWorkers;
+  private final PollWorkers pollWorkers = new PollWorkers(POOL);
   private final Map<EventLoop, LoopTasks> loopTasks = new ConcurrentHashMap<>();
 
   public BlockingQueries(ReplicatedStore store, WaitingCalls waiting, Vertx vertx) {
@@ -40,9 +43,7 @@ public class BlockingQueries {
     this.waiting = waiting;
     this.vertx = vertx;
     this.reads = new SharedReads(store);
-    Executor pool = task -> Infrastructure.getDefaultWorkerPool().execute(task);
-    this.builds = new SharedBuilds<>(store::local, pool);
-    this.pollWorkers = new PollWorkers(pool);
+    this.builds = new SharedBuilds<>(store::local);
   }
 
   /** Reads a value once. The result has a revision but no version. */
@@ -56,10 +57,7 @@ public class BlockingQueries {
       Call call, ReadOptions options, Function<State, T> reader) {
     return state(call, options)
         .flatMap(state ->
-            Workers.offload(() ->
-                Observation.of(Versioned.NONE, () -> reader.apply(state))
-                    .slowIf(true)
-                    .result(state)));
+            Workers.offload(() -> Versioned.at(state.revision(), evaluate(state, reader)).largeIf(true)));
   }
 
   /**
@@ -68,7 +66,7 @@ public class BlockingQueries {
    * event loop.
    */
   public <T> Uni<T> buildShared(Object key, Function<State, T> build) {
-    return Workers.resumeOnEventLoop(builds.run(key, build));
+    return Workers.resumeOnEventLoop(builds.run(key, POOL, build));
   }
 
   /** Returns the value as soon as the caller does not have it, or "unchanged" at the timeout. */
@@ -86,48 +84,24 @@ public class BlockingQueries {
       WatchPoint point,
       Subscription subscription,
       StateQuery<T> query) {
-    var request = new LongPoll.Request<>(call, options, point, query, subscription);
-    Uni<Versioned<T>> result = Uni.createFrom().deferred(() -> start(request));
-    return subscription == Subscription.NONE
-        ? result
-        : result
-            .onTermination()
-            .invoke((sent, failure, cancelled) -> {
-              if (sent != null) {
-                subscription.markSent(sent.version());
-              } else if (failure instanceof MusterException error && error.version() >= 0) {
-                subscription.markSent(error.version());
-              }
-              subscription.close();
-            });
+    return poll(new Watch<>(call, options, point, subscription, query));
   }
 
-  /** Yields a value at the timeout, at a shutdown, or when the waits of the call's group end. */
-  public <T> Uni<Versioned<T>> awaitEnd(Call call, ReadOptions options, T value) {
-    Function<State, Uni<Versioned<T>>> wait =
-        state -> {
-          Versioned<T> result = Versioned.at(state.revision(), value);
-          return options.timeout().isZero()
-              ? Uni.createFrom().item(result)
-              : new EmptyWait<>(this, call, result).start(options.timeout());
-        };
-    State local = store.local();
-    return satisfies(local, options)
-        ? wait.apply(local)
-        : ReleasingFlatten.flatten(storedState(call, options).map(wait));
+  /** Runs one watch, whose caller has been authorized. */
+ public <T> Uni<Versioned<T>> poll(Watch<T> watch) {
+    return new Poll<>(this, watch, List.of()).start(watch.options.timeout());
   }
 
-  private <T> Uni<Versioned<T>> start(LongPoll.Request<T> request) {
-    State local = store.local();
-    if (satisfies(local, request.options())) {
-      return LongPoll.run(this, request, local);
-    }
-    Uni<State> state = storedState(request.call(), request.options());
-    return request.flatMap(state, reached -> LongPoll.run(this, request, reached));
-  }
-
-  private static boolean satisfies(State local, ReadOptions options) {
-    return !options.linearizable() && local.revision() >= options.minRevision();
+  /**
+   * Runs a step of a poll on a worker, with the newest state. Steps with equal keys take turns. The
+   * result arrives on the event loop.
+   */
+  <T> Uni<T> onWorker(WatchPoint point, @Nullable Object key, Function<State, T> step) {
+    Executor queue = pollWorkers.of(point);
+    return Workers.resumeOnEventLoop(
+        key == null
+            ? Uni.createFrom().item(() -> step.apply(store.local())).runSubscriptionOn(queue)
+            : builds.run(List.of(point, key), queue, step));
   }
 
   /** Returns a state that satisfies the options' consistency and minimum revision. */
@@ -148,7 +122,7 @@ public class BlockingQueries {
         .flatMap(state -> atLeast(call, state, options.minRevision()));
   }
 
-  private Uni<State> atLeast(Call call, State state, long revision) {
+  Uni<State> atLeast(Call call, State state, long revision) {
     return state.revision() >= revision
         ? Uni.createFrom().item(state)
         : Workers.resumeOnEventLoop(
@@ -159,7 +133,7 @@ public class BlockingQueries {
     WaitingCalls.Ticket ticket = waiting.enter(call);
     CompletableFuture<State> reached = store.at(revision);
     CompletableFuture<State> result = reached.copy();
-    Runnable abort = () -> result.completeExceptionally(notReached(revision));
+    Runnable abort = () -> result.completeExceptionally(notReached(revision, store.local()));
     long timer = vertx.setTimer(RequestLimits.MIN_REVISION_WAIT_MILLIS, fired -> abort.run());
     ticket.whenDraining(abort);
     var _ =
@@ -188,8 +162,8 @@ public class BlockingQueries {
         .header("Retry-After", "1");
   }
 
-  private MusterException notReached(long revision) {
-    long actual = store.local().revision();
+  static MusterException notReached(long revision, State state) {
+ long actual = state.revision();
     return new MusterException(
             ErrorCode.REVISION_NOT_REACHED,
             "This node has not reached revision " + revision + "; it is at " + actual + ".")
@@ -211,9 +185,7 @@ public class BlockingQueries {
                 System::nanoTime));
   }
 
-  PollWorkers pollWorkers() {
-    return pollWorkers;
-  }
+  
 
   ReplicatedStore store() {
     return store;

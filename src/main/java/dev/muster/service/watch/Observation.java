@@ -3,7 +3,7 @@ package dev.muster.service.watch;
 import dev.muster.error.MusterException;
 import dev.muster.service.Versioned;
 import dev.muster.store.core.Node;
-import dev.muster.store.core.State;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -13,8 +13,9 @@ import org.jspecify.annotations.Nullable;
  * @param slow whether building the value needs a worker thread
  * @param fingerprint set if the value can stay the same while its version changes; a poll then
  *     keeps waiting
- * @param cacheKey set if the adapter caches the value. Slow polls with the same key then take turns
- *     instead of all building it
+ * @param cacheKey set if the value is cached. Slow polls with the same key then take turns instead
+ *     of all building it
+ * @param view set if other callers find the same result, and so can wait together
  */
 public record Observation<T>(
     long version,
@@ -22,9 +23,11 @@ public record Observation<T>(
     boolean slow,
     @Nullable Supplier<byte[]> fingerprint,
     @Nullable String cacheKey,
+    @Nullable View view,
     boolean isUnchanged) {
+
   public static <T> Observation<T> of(long version, Supplier<T> value) {
-    return new Observation<>(version, value, false, null, null, false);
+    return new Observation<>(version, value, false, null, null, null, false);
   }
 
   /**
@@ -35,7 +38,7 @@ public record Observation<T>(
         () -> {
           throw new IllegalStateException("An unchanged value is never built.");
         };
-    return new Observation<>(version, none, false, null, null, true);
+    return new Observation<>(version, none, false, null, null, null, true);
   }
 
   /** Observes a collection, whose version changes with anything below its node. */
@@ -53,24 +56,25 @@ public record Observation<T>(
   }
 
   public Observation<T> withVersion(long newVersion) {
-    return new Observation<>(newVersion, value, slow, fingerprint, cacheKey, isUnchanged);
+    return new Observation<>(newVersion, value, slow, fingerprint, cacheKey, view, isUnchanged);
   }
 
   public Observation<T> slowIf(boolean condition) {
-    return new Observation<>(version, value, condition, fingerprint, cacheKey, isUnchanged);
+    return new Observation<>(version, value, condition, fingerprint, cacheKey, view, isUnchanged);
   }
 
   public Observation<T> withFingerprint(Supplier<byte[]> bytes) {
-    return new Observation<>(version, value, slow, bytes, cacheKey, isUnchanged);
+    return new Observation<>(version, value, slow, bytes, cacheKey, view, isUnchanged);
   }
 
   public Observation<T> cachedAs(@Nullable String key) {
-    return new Observation<>(version, value, slow, fingerprint, key, isUnchanged);
+    return new Observation<>(version, value, slow, fingerprint, key, view, isUnchanged);
   }
 
-  /** Builds the value on the current thread. */
-  Versioned<T> result(State state) {
-    T built = BlockingQueries.evaluate(state, at -> value.get());
-    return new Versioned<>(built, version, state.revision(), false, false, slow);
+  /** Lets the caller wait in a shared view. All of its callers must watch the same inputs. */
+  public Observation<T> in(View shared) {
+    return new Observation<>(version, value, slow, fingerprint, cacheKey, shared, isUnchanged);
   }
+
+  
 }

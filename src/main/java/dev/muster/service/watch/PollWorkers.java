@@ -30,9 +30,9 @@ final class PollWorkers {
             .toList();
   }
 
-  /** Runs an evaluation when it is its turn. The result arrives on the event loop. */
-  <T> Uni<T> run(WatchPoint point, Supplier<T> evaluation) {
-    Executor queue = queues.get(Math.floorMod(point.path().hashCode(), QUEUES));
-    return Workers.resumeOnEventLoop(Uni.createFrom().item(evaluation).runSubscriptionOn(queue));
+  /** Returns the queue of the polls that watch a part of the tree. */
+  Executor of(WatchPoint point) {
+    return queues.get(Math.floorMod(point.path().hashCode(), QUEUES));
+    
   }
 }

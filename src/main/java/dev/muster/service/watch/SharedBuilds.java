@@ -16,45 +16,45 @@ import java.util.function.Supplier;
  * occupies one worker thread. Thread-safe.
  *
  * <p>The queued requests run one after another and all see the same state, so the first one fills
- * the adapter's cache and the others find their response there. Requests that arrive meanwhile form
+ * the cache and the others find their response there. Requests that arrive meanwhile form
  * the next round, which reads the newest state and thereby skips the revisions in between.
  */
 final class SharedBuilds<S> {
   private final Supplier<S> latest;
-  private final Executor workers;
+  
 
   /** The next round of each key that a worker is serving. */
   private final Map<Object, List<Consumer<S>>> nextRounds = new HashMap<>();
 
-  SharedBuilds(Supplier<S> latest, Executor workers) {
-    this.latest = latest;
-    this.workers = workers;
+  SharedBuilds(Supplier<S> latest) {
+ this.latest = latest;
   }
 
   /** Applies a function to a state that was read after the subscription. Emits on the worker. */
-  <T> Uni<T> run(Object key, Function<S, T> build) {
-    return Uni.createFrom().<S>emitter(turn -> enqueue(key, turn::complete)).map(build);
+  <T> Uni<T> run(Object key, Executor workers, Function<S, T> build) {
+    return Uni.createFrom().<S>emitter(turn -> enqueue(key, workers, turn::complete)).map(build);
   }
 
-  private synchronized void enqueue(Object key, Consumer<S> request) {
+  private synchronized void enqueue(Object key, Executor workers, Consumer<S> request) {
     if (!nextRounds.containsKey(key)) {
-      workers.execute(() -> serve(key));
+      workers.execute(() -> serve(key, workers));
     }
     nextRounds.computeIfAbsent(key, _ -> new ArrayList<>()).add(request);
   }
 
-  private void serve(Object key) {
-    for (var round = takeRound(key); !round.isEmpty(); round = takeRound(key)) {
-      S state = latest.get();
-      round.forEach(request -> request.accept(state));
+  /** Serves one round, and queues the next behind the other keys. */
+  private void serve(Object key, Executor workers) {
+    List<Consumer<S>> round = takeRound(key);
+    S state = latest.get();
+    round.forEach(request -> request.accept(state));
+    synchronized (this) {
+      if (!nextRounds.remove(key, List.of())) {
+        workers.execute(() -> serve(key, workers));
+      }
     }
   }
 
   private synchronized List<Consumer<S>> takeRound(Object key) {
-    List<Consumer<S>> round = Objects.requireNonNull(nextRounds.remove(key));
-    if (!round.isEmpty()) {
-      nextRounds.put(key, new ArrayList<>());
-    }
-    return round;
+    return Objects.requireNonNull(nextRounds.put(key, new ArrayList<>()));
   }
 }

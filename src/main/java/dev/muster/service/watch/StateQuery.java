@@ -2,10 +2,12 @@ package dev.muster.service.watch;
 
 import dev.muster.store.core.State;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
-/** A read that is repeated after every change to what it watches, and so must be cheap. */
+/**
+ * One caller's read, which is repeated after every change to what it watches, and so must be cheap.
+ * Its methods run one after another, on the event loop or on a worker.
+ */
 @FunctionalInterface
 public interface StateQuery<T> {
   /** Finds the current version. Throws an error that waiting would not resolve. */
@@ -16,24 +18,24 @@ public interface StateQuery<T> {
     return observe(state);
   }
 
-  /**
-   * Starts a further watch, for the inputs of the last observation that no {@link WatchPoint}
-   * describes. Returns null if there are none.
-   */
-  default @Nullable CompletableFuture<?> watch(long afterRevision) {
+  /** Returns a key if {@link #observe} fills a cache. Equal queries then take turns on a worker. */
+  default @Nullable Object cacheKey() {
     return null;
-  }
-
-  /**
-   * Returns whether an unwatched change after a revision may have raised the version. The query is
-   * then repeated when the wait ends, so that the caller's next poll has the newest version.
-   */
-  default boolean mayHaveNewVersion(State state, long afterRevision) {
-    return false;
   }
 
   /** Returns other parts of the tree that can change the result. */
   default List<WatchPoint> dependencies() {
     return List.of();
   }
+
+  /** Watches the inputs of the last observation that no {@link WatchPoint} describes. */
+  default void watch(Trigger trigger, long afterRevision) {}
+
+  /** Returns how many waiting calls the query counts as. */
+  default int weight() {
+    return 1;
+  }
+
+  /** Reports large data that a waiting query holds to {@link WaitingCalls.Ticket#retain}. */
+  default void retain(WaitingCalls.Ticket ticket) {}
 }

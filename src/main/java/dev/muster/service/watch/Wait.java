@@ -4,16 +4,12 @@ import dev.muster.error.MusterException;
 import dev.muster.service.Call;
 import dev.muster.service.RequestLimits;
 import dev.muster.store.core.State;
-import dev.muster.store.watch.Changes;
 import io.smallrye.mutiny.Uni;
 import io.smallrye.mutiny.subscription.UniEmitter;
 import io.vertx.core.Vertx;
 import io.vertx.core.impl.ContextInternal;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Objects;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.Future;
 import java.util.concurrent.ThreadLocalRandom;
@@ -22,36 +18,33 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A call that waits for changes without holding a thread. It releases everything on completion,
- * timeout, cancellation and shutdown. After {@link #start}, it runs on a single event loop.
+ * A call that waits without holding a thread. It releases everything on completion, timeout,
+ * cancellation and shutdown. After {@link #start}, it runs on a single event loop.
  */
 public abstract class Wait<T> {
-  private static final long SESSION_CHECK_MILLIS = 500;
-
   private final BlockingQueries queries;
   private final Call call;
   private final ContextInternal loop;
-  private final List<CompletableFuture<?>> watches = new ArrayList<>(1);
+  private Duration timeout = Duration.ZERO;
   private @Nullable UniEmitter<? super T> result;
   private WaitingCalls.@Nullable Ticket ticket;
   private @Nullable Future<?> timer;
-  private long sessionTimer = -1;
-  private boolean ended;
+  private volatile boolean ended;
 
-  protected Wait(BlockingQueries queries, Call call) {
+  Wait(BlockingQueries queries, Call call) {
     this.queries = queries;
     this.call = call;
     this.loop = (ContextInternal) queries.vertx().getOrCreateContext();
   }
 
-  /** Sets the first watches with {@link #watch}. */
-  protected abstract void await();
+  /** Takes the first step, which ends in a result or in {@link #park}. */
+  protected abstract void begin();
 
-  /** Handles a change. The watch that fired is no longer set. */
-  protected abstract void changed(WatchPoint point, Changes changes);
+  /** Ends the wait at its timeout or at a shutdown. */
+  protected abstract void expire();
 
-  /** Returns the result of a timeout or a shutdown. */
-  protected abstract T timedOut();
+  /** Gives up whatever the wait still watches. It is called once, however the wait ends. */
+  protected abstract void release();
 
   /** Returns how many waiting calls this one counts as. */
   protected int weight() {
@@ -70,37 +63,46 @@ public abstract class Wait<T> {
     return ticket;
   }
 
-  /**
-   * Starts waiting. The timeout is shortened by a random jitter, so that polls that start together
-   * do not end together.
-   */
-  public final Uni<T> start(Duration timeout) {
+  /** Runs the wait when the result is subscribed to, which must happen only once. */
+  public final Uni<T> start(Duration waitFor) {
+    timeout = waitFor;
     return Uni.createFrom()
         .<T>emitter(emitter -> {
-          WaitingCalls.Ticket registration = reserve();
-          call.markWaited(timeout);
           result = emitter;
-          nowOrOnLoop(() -> park(registration, timeout));
-        })
-        .onCancellation()
-        .invoke(() -> onLoop(this::end));
+          emitter.onTermination(() -> {
+            if (!ended) {
+              onLoop(this::end);
+            }
+          });
+          if (Vertx.currentContext() == loop) {
+            runUnlessEnded(this::begin);
+          } else {
+            onLoop(this::begin);
+          }
+        });
   }
 
-  private void park(WaitingCalls.Ticket registration, Duration timeout) {
-    await();
-    registration.whenAccessChanges(() -> onLoop(this::accessChanged));
-    Runnable timeOut = () -> onLoop(this::timeOut);
-    // A wait with watches first handles the changes that are already queued for it.
-    call.whenGroupWaitsEnd(watches.isEmpty() ? () -> nowOrOnLoop(this::expire) : timeOut);
-    if (call.isEntry() || ended) {
-      return; // An entry ends with the wait of its request.
+  /**
+   * Counts the call as waiting and starts its timeout, unless that has been done. The timeout is
+   * shortened by a random jitter, so that polls that start together do not end together.
+   */
+  final void park() {
+    if (timer == null) {
+      WaitingCalls.Ticket registration = reserve();
+      call.markWaited(timeout);
+      registration.whenAccessChanges(() -> onLoop(this::accessChanged));
+      Runnable timeOut = () -> onLoop(this::expire);
+      double jitter = ThreadLocalRandom.current().nextDouble(RequestLimits.WAIT_JITTER);
+      long millis = Math.max(1, (long) (timeout.toMillis() * (1 - jitter)));
+      // A Vert.x timer would also be registered in maps that all event loops share.
+      timer = loop.nettyEventLoop().schedule(timeOut, millis, TimeUnit.MILLISECONDS);
+      registration.whenDraining(timeOut);
     }
-    double jitter = ThreadLocalRandom.current().nextDouble(RequestLimits.WAIT_JITTER);
-    long millis = Math.max(1, (long) (timeout.toMillis() * (1 - jitter)));
-    // A Vert.x timer would also be registered in maps that all event loops share.
-    timer = loop.nettyEventLoop().schedule(timeOut, millis, TimeUnit.MILLISECONDS);
-    registration.whenDraining(timeOut);
   }
+
+  final boolean hasEnded() {
+ return ended;
+ }
 
   final BlockingQueries queries() {
     return queries;
@@ -110,73 +112,38 @@ public abstract class Wait<T> {
     return queries.store().local();
   }
 
-  protected final void watch(WatchPoint point, long afterRevision) {
-    watch(
-        queries.store().changes(point.scope(), point.path(), afterRevision),
-        changes -> changed(point, changes));
-  }
-
-  /** Passes a future's result to a handler on the event loop, unless it is unwatched by then. */
-  protected final <V> void watch(CompletableFuture<V> watch, Consumer<V> handler) {
-    watches.add(watch);
-    // Unlike whenComplete, handle creates no exception for a cancelled watch.
-    var _ =
-        watch.handle((value, error) -> {
-          if (!watch.isCancelled()) {
-            onLoop(() -> fired(watch, handler));
-          }
-          return value;
-        });
-  }
-
-  private <V> void fired(CompletableFuture<V> watch, Consumer<V> handler) {
-    if (watches.removeIf(each -> each == watch)) {
-      handler.accept(watch.join());
-    }
-  }
-
-  protected final void unwatchAll() {
-    watches.forEach(watch -> watch.cancel(false));
-    watches.clear();
-  }
-
-  /** Times out soon after the session ends. No watch fires for a session that owns no nodes. */
-  protected final void endWithSession(long session) {
-    if (sessionTimer < 0) {
-      sessionTimer =
-          loop.owner()
-              .setPeriodic(
-                  SESSION_CHECK_MILLIS,
-                  fired -> {
-                    if (!latest().sessions().containsKey(session)) {
-                      timeOut();
-                    }
-                  });
-    }
-  }
-
   /** Continues with a result that arrives on the event loop, unless the wait has ended by then. */
   protected final <V> void then(Uni<V> step, Consumer<V> next) {
     step.subscribe().with(value -> runUnlessEnded(() -> next.accept(value)), this::fail);
   }
 
+  /** Ends the wait with a result, or with a denial if the caller has lost its rights meanwhile. */
   protected final void finish(T value) {
-    complete(emitter -> emitter.complete(value));
+    complete(true, emitter -> emitter.complete(value));
   }
 
-  private void fail(Throwable error) {
+  /** Like {@link #finish}, if the caller has been authorized in this step. */
+  final void finishAuthorized(T value) {
+    complete(false, emitter -> emitter.complete(value));
+  }
+
+  final void fail(Throwable error) {
     Throwable cause = error instanceof CompletionException ? error.getCause() : null;
-    complete(emitter -> emitter.fail(cause == null ? error : cause));
+    complete(timer != null, emitter -> emitter.fail(cause == null ? error : cause));
   }
 
-  private void complete(Consumer<UniEmitter<? super T>> deliver) {
+  private void complete(boolean reauthorizes, Consumer<UniEmitter<? super T>> deliver) {
     if (!ended) {
       end();
-      call.delayReports(
-          WaitingCalls.reportDelayMillis(queries.waiting().count(), ThreadLocalRandom.current()));
+      if (timer != null) {
+        call.delayReports(
+            WaitingCalls.reportDelayMillis(queries.waiting().count(), ThreadLocalRandom.current()));
+      }
       UniEmitter<? super T> emitter = Objects.requireNonNull(result);
       try {
-        call.reauthorize();
+        if (reauthorizes) {
+          call.reauthorize();
+        }
         deliver.accept(emitter);
       } catch (RuntimeException denied) {
         emitter.fail(denied);
@@ -193,24 +160,8 @@ public abstract class Wait<T> {
     }
   }
 
-  private void timeOut() {
-    runUnlessEnded(this::expire);
-  }
-
-  /** Ends the wait at its timeout or at a shutdown. */
-  protected void expire() {
-    finish(timedOut());
-  }
-
-  private void nowOrOnLoop(Runnable step) {
-    if (Vertx.currentContext() == loop) {
-      runUnlessEnded(step);
-    } else {
-      onLoop(step);
-    }
-  }
-
-  private void onLoop(Runnable step) {
+  /** Runs a step on the event loop, unless the wait has ended by then. Call it from any thread. */
+  final void onLoop(Runnable step) {
     queries.tasksOf(loop.nettyEventLoop()).execute(() -> loop.emit(step, this::runUnlessEnded));
   }
 
@@ -229,12 +180,9 @@ public abstract class Wait<T> {
     if (timer != null) {
       timer.cancel(false);
     }
-    if (sessionTimer >= 0) {
-      loop.owner().cancelTimer(sessionTimer);
-    }
     if (ticket != null) {
       ticket.release();
     }
-    unwatchAll();
+    release();
   }
 }

@@ -25,10 +25,9 @@ public class WaitingCalls {
   /** The memory of a waiting HTTP request, excluding its connection. Measured at 7 to 9 KiB. */
   public static final long CALL_BYTES = 10 << 10;
 
-  /** The memory of an entry of a request, which has no HTTP request of its own. */
-  private static final long ENTRY_BYTES = 4 << 10;
+  
 
-  /** The memory of each unit of weight after the first, which covers four more watches. */
+  /** The memory of each unit of weight after the first: an entry, or four paths of the tree. */
   private static final long WEIGHT_BYTES = 2 << 10;
 
   private static final int CROWD_MIN = 500;
@@ -135,7 +134,7 @@ public class WaitingCalls {
 
   private void reserveMemory(Call call, int weight) {
     MemoryAccount account = call.memory();
-    if (account != null && !account.tryAdd(bytes(call, weight))) {
+    if (account != null && !account.tryAdd(bytes(weight))) {
       throw outOfMemory();
     }
   }
@@ -143,12 +142,12 @@ public class WaitingCalls {
   private static void releaseMemory(Call call, int weight) {
     MemoryAccount account = call.memory();
     if (account != null) {
-      account.release(bytes(call, weight));
+      account.release(bytes(weight));
     }
   }
 
-  private static long bytes(Call call, int weight) {
-    return (call.isEntry() ? ENTRY_BYTES : CALL_BYTES) + (weight - 1) * WEIGHT_BYTES;
+  private static long bytes(int weight) {
+    return CALL_BYTES + (weight - 1) * WEIGHT_BYTES;
   }
 
   /**

@@ -35,6 +35,9 @@ public final class Heap {
   /** Limits concurrent validations of config publishes. Each holds the parsed and merged layers. */
   public static final int PUBLISH_CHECKS = (int) Math.max(1, BYTES / (256 << 20));
 
+  /** Limits the effective configurations that are loaded and merged for readers at one time. */
+  public static final long MERGE_BYTES = BYTES / 4;
+
   /** The budget for connections, waiting requests, watches and subscribers. */
   public static final ClientMemory CLIENTS = new ClientMemory(BYTES / 4);
 

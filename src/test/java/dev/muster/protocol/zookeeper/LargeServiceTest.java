@@ -8,7 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertSame;
 import dev.muster.compat.zookeeper.model.CuratorInstances;
 import dev.muster.compat.zookeeper.read.ZnodeReader;
 import dev.muster.discovery.registration.Registration;
-import dev.muster.protocol.http.ResponseCache;
+import dev.muster.service.watch.Views;
 import dev.muster.store.core.Bytes;
 import dev.muster.store.core.Change;
 import dev.muster.store.core.Node;
@@ -56,7 +56,7 @@ class LargeServiceTest extends CuratorFixture {
 
   @Test
   void encodesAListOncePerSource() {
-    var cache = new ResponseCache();
+    var cache = new Views();
     var encodings = new AtomicInteger();
     Function<Object, Bytes> read =
         source -> {

@@ -37,6 +37,6 @@ class PollWorkersTest {
   }
 
   private void evaluate(String path, int result) {
-    workers.run(WatchPoint.node(Path.of(path)), () -> result).subscribe().with(results::add);
+    workers.of(WatchPoint.node(Path.of(path))).execute(() -> results.add(result));
   }
 }

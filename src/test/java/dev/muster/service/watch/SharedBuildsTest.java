@@ -12,7 +12,7 @@ class SharedBuildsTest {
   private final Queue<Runnable> workers = new ArrayDeque<>();
   private final List<String> built = new ArrayList<>();
   private int revision = 1;
-  private final SharedBuilds<Integer> builds = new SharedBuilds<>(() -> revision, workers::add);
+  private final SharedBuilds<Integer> builds = new SharedBuilds<>(() -> revision);
 
   @Test
   void equalKeysOccupyOneWorker() {
@@ -28,6 +28,9 @@ class SharedBuildsTest {
     request("a", () -> revision++);
     request("a", () -> revision++);
     workers.remove().run();
+    assertEquals(List.of("a@1", "a@1", "a@1"), built, "the next round waits for the other keys");
+    workers.remove().run();
+
     assertEquals(List.of("a@1", "a@1", "a@1", "a@3"), built);
     assertEquals(0, workers.size());
 
@@ -49,9 +52,7 @@ class SharedBuildsTest {
 
   private void request(String key, Runnable duringBuild) {
     builds
-        .run(
-            key,
-            state -> {
+        .run(key, workers::add, state -> {
               duringBuild.run();
               return key + "@" + state;
             })

@@ -1,5 +1,6 @@
 package dev.muster.compat.consul.kv;
 
+import dev.muster.service.watch.Trigger;
 import dev.muster.access.permission.Verb;
 import dev.muster.compat.consul.kv.KvOperation.KvVerb;
 import dev.muster.config.ParseExecutor;
@@ -356,8 +357,8 @@ public class KvService {
           }
 
           @Override
-          public CompletableFuture<?> watch(long afterRevision) {
-            return watches.rolloutsBelow(nearestFolder).watch(afterRevision);
+          public void watch(Trigger trigger, long afterRevision) {
+ trigger.on(watches.rolloutsBelow(nearestFolder).watch(afterRevision));
           }
 
           @Override

@@ -6,7 +6,7 @@ import dev.muster.compat.consul.agent.ServiceEntry;
 import dev.muster.discovery.ForeignNames;
 import dev.muster.protocol.consul.ConsulQuery;
 import dev.muster.protocol.http.HttpResult;
-import dev.muster.protocol.http.ResponseCache;
+import dev.muster.service.watch.Views;
 import dev.muster.protocol.http.adapter.Exchange;
 import dev.muster.service.Versioned;
 import dev.muster.service.cluster.ReplicaStatus;
@@ -36,15 +36,15 @@ import org.jspecify.annotations.Nullable;
 class CatalogQueries {
   private final CatalogService catalog;
   private final AgentService agents;
-  private final ResponseCache cache;
+  private final Views views;
   private final ReplicaStatus replica;
 
   CatalogQueries(
-      CatalogService catalog, AgentService agents, ResponseCache cache, ReplicaStatus replica) {
+      CatalogService catalog, AgentService agents, Views views, ReplicaStatus replica) {
     this.replica = replica;
     this.catalog = catalog;
     this.agents = agents;
-    this.cache = cache;
+    this.views = views;
   }
 
   /**
@@ -198,7 +198,7 @@ class CatalogQueries {
     Observation<byte[]> json =
         key == null
             ? Observation.of(view.version(), encode).slowIf(isSlow)
-            : cache.observe(key, view, variant, isSlow, encode);
+            : view.observe(views, key, variant, isSlow, encode);
     return json.withFingerprint(json.value());
   }
 

@@ -12,7 +12,7 @@ import dev.muster.protocol.consul.ConsulJson;
 import dev.muster.protocol.consul.ConsulQuery;
 import dev.muster.protocol.consul.ConsulRoutes;
 import dev.muster.protocol.http.HttpResult;
-import dev.muster.protocol.http.ResponseCache;
+import dev.muster.service.watch.Views;
 import dev.muster.protocol.http.adapter.Exchange;
 import dev.muster.protocol.http.adapter.Routes;
 import dev.muster.service.Action;
@@ -34,10 +34,10 @@ class KvRoutes implements ConsulRoutes {
 
   private final KvService kv;
   private final ReplicaStatus replica;
-  private final ResponseCache cache;
+  private final Views views;
 
-  KvRoutes(KvService kv, ReplicaStatus replica, ResponseCache cache) {
-    this.cache = cache;
+  KvRoutes(KvService kv, ReplicaStatus replica, Views views) {
+    this.views = views;
     this.replica = replica;
     this.kv = kv;
   }
@@ -100,7 +100,7 @@ class KvRoutes implements ConsulRoutes {
       return ConsulJson.ok(KvJson.entries(entries));
     }
     byte[] json =
-        cache.bytesOfValue(cacheKey, entries, () -> GoJson.encode(KvJson.entries(entries)));
+        views.encodedValue(cacheKey, entries, () -> GoJson.encode(KvJson.entries(entries)));
     return HttpResult.of(200).withSharedBody(HttpResult.JSON, json);
   }
 

@@ -29,9 +29,7 @@ public class CountsHeader {
 
   /** Accepts the counts of the current poll. Call it before reading the poll's wait time. */
   public void acceptWithPoll() {
-    if (CurrentRequest.entry() == null) {
-      accept(null);
-    }
+    accept(null);
   }
 
   public void acceptWithHeartbeat(InstanceKey instance) {

@@ -21,11 +21,11 @@ public final class CurrentRequest {
   private record Direct(RoutingContext context, @Nullable Entry entry) {}
 
   /**
-   * A watch of a batch poll. It replaces the request's call, its URL and its conditions.
+   * A watch of a batch poll that is being bound. It replaces the request's URL.
    *
    * @param listId see {@link PageParams#listId}
    */
-  record Entry(Call call, ReadOptions options, String normalizedQuery, String listId) {}
+  record Entry(String normalizedQuery, String listId) {}
 
   private CurrentRequest() {}
 
@@ -53,8 +53,7 @@ public final class CurrentRequest {
   }
 
   public static Call call() {
-    Entry entry = entry();
-    return entry != null ? entry.call : HttpCalls.call(context());
+    return HttpCalls.call(context());
   }
 
   /** Returns the condition in the If-Match or If-None-Match header of a write. */

@@ -29,10 +29,7 @@ public record PollParams(
   }
 
   private ReadOptions options(ToIntFunction<RoutingContext> waitSeconds) {
-    CurrentRequest.Entry entry = CurrentRequest.entry();
-    if (entry != null) {
-      return entry.options();
-    }
+    
     return new ReadParams(consistency)
         .options()
         .waitingFor(

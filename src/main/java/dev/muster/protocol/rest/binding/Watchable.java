@@ -6,9 +6,16 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
 /**
- * Lets a batch poll watch this GET endpoint. The method must return a {@code Uni<HttpResult>} with
- * JSON, and take the path, the query and {@code If-None-Match} only from its parameters.
+ * Lets a batch poll watch a GET endpoint. The annotated method is in the same resource, and returns
+ * the endpoint's {@code Read<byte[]>} of JSON. Its parameters are those of the endpoint with the same
+ * names.
+ *
+ * <p>The read is reused for all callers, so it may depend only on those parameters and on the kind
+ * of the {@code Prefer} header: absent, present, or with {@code return=minimal}.
  */
 @Retention(RetentionPolicy.RUNTIME)
 @Target(ElementType.METHOD)
-public @interface Watchable {}
+public @interface Watchable {
+  /** The name of the endpoint's method. */
+  String value();
+}

@@ -1,5 +1,11 @@
 package dev.muster.protocol.rest.binding;
 
+import dev.muster.service.watch.Read;
+import dev.muster.protocol.http.Headers;
+import java.lang.reflect.Method;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import dev.muster.error.MusterException;
@@ -29,7 +35,7 @@ import org.jboss.resteasy.reactive.RestQuery;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Calls the {@link Watchable} resource methods for the watches of a batch poll. A watch therefore
+ * Binds the paths in a batch poll to the reads of the {@link Watchable} endpoints. A watch therefore
  * has the same validation, permissions and response as a GET of its path.
  */
 @Singleton
@@ -40,7 +46,7 @@ public class WatchableEndpoints {
   private static final int CACHED_CHARS_MAX = 256 << 10;
 
   private final Endpoints endpoints;
-  private final List<Route> routes;
+  private final List<Route> routes = new ArrayList<>();
 
   /** Many clients repeat the same targets with every poll. */
   private final Cache<String, Target> targets =
@@ -50,40 +56,58 @@ public class WatchableEndpoints {
           .weigher((String text, Target target) -> text.length())
           .build();
 
-  /** A path and query that are bound to the immutable arguments of a resource method. */
+  /**
+   * A path and query that are bound to the immutable arguments of a resource method.
+   *
+   * @param reads its read for each kind of {@code Prefer} header, once a poll has needed it
+   */
   private record Target(
       Route route,
       List<@Nullable Object> arguments,
-      String normalizedQuery,
-      String listId,
-      boolean setsConsistency) {}
+      CurrentRequest.Entry entry,
+      boolean setsConsistency,
+      Map<Preference, Read<byte[]>> reads) {}
+
+  private enum Preference {
+    NONE,
+    MINIMAL,
+    OTHER;
+
+    static Preference of(RoutingContext context) {
+      if (Headers.prefersMinimal(context)) {
+        return MINIMAL;
+      }
+      return context.request().headers().contains("Prefer") ? OTHER : NONE;
+    }
+  }
 
   WatchableEndpoints(Endpoints endpoints, @Any Instance<Object> beans) {
     this.endpoints = endpoints;
-    this.routes =
-        endpoints.all().stream()
-            .filter(endpoint -> endpoint.method().isAnnotationPresent(Watchable.class))
-            .map(endpoint ->
-                new Route(endpoint, beans.select(endpoint.method().getDeclaringClass()).get()))
-            .toList();
+    for (Endpoint endpoint : endpoints.all()) {
+      Class<?> resource = endpoint.method().getDeclaringClass();
+      for (Method method : resource.getDeclaredMethods()) {
+        Watchable watchable = method.getAnnotation(Watchable.class);
+        if (watchable != null && watchable.value().equals(endpoint.method().getName())) {
+          routes.add(new Route(endpoint, beans.select(resource).get(), method));
+        }
+      }
+    }
   }
 
   /**
-   * Prepares one read. The result fails if the target is invalid.
+   * Returns the read of a watch. Throws if the watch is invalid.
    *
    * @param text the percent-encoded path below {@code /api/v1/}, with the query
    */
-  public Uni<HttpResult> get(RoutingContext context, Call call, String text, ReadOptions options) {
-    try {
-      Target target = targets.get(text, this::bind);
-      if (target.setsConsistency) {
-        throw MusterException.invalidParameter(Query.CONSISTENCY, "belongs in the poll's own URL");
-      }
-      var entry = new CurrentRequest.Entry(call, options, target.normalizedQuery, target.listId);
-      return CurrentRequest.during(context, entry, () -> target.route.invoke(target.arguments));
-    } catch (MusterException invalid) {
-      return Uni.createFrom().failure(invalid);
+  public Read<byte[]> bind(RoutingContext context, String text) {
+    Target target = targets.get(text, this::bind);
+    if (target.setsConsistency) {
+      throw MusterException.invalidParameter(Query.CONSISTENCY, "belongs in the poll's own URL");
     }
+    return target.reads.computeIfAbsent(
+        Preference.of(context),
+        first ->
+            CurrentRequest.during(context, target.entry, () -> target.route.read(target.arguments)));
   }
 
   /**
@@ -105,9 +129,7 @@ public class WatchableEndpoints {
         return new Target(
             route,
             values(route.arguments, path, query),
-            PollParams.normalize(rawQuery),
-            PageParams.listId(path, query),
-            query.text(Query.CONSISTENCY) != null);
+            new CurrentRequest.Entry(PollParams.normalize(rawQuery), PageParams.listId(path, query)), query.text(Query.CONSISTENCY) != null, new ConcurrentHashMap<>(2));
       }
     }
     throw MusterException.invalidField(
@@ -137,6 +159,7 @@ public class WatchableEndpoints {
   private static final class Route {
     private final Endpoint endpoint;
     private final Object resource;
+ private final Method watchable;
 
     /** The segments of the path template. Only the last one may stand for several. */
     private final List<String> template;
@@ -144,7 +167,9 @@ public class WatchableEndpoints {
     private final boolean isOpenEnded;
     private final List<Argument> arguments = new ArrayList<>();
 
-    Route(Endpoint endpoint, Object resource) {
+    Route(Endpoint endpoint, Object resource, Method watchable) {
+ watchable.setAccessible(true);
+ this.watchable = watchable;
       this.endpoint = endpoint;
       this.resource = resource;
       this.isOpenEnded = endpoint.template().endsWith(":.+}");
@@ -164,6 +189,23 @@ public class WatchableEndpoints {
     }
 
     @SuppressWarnings("unchecked") // Required by Watchable.
+    Read<byte[]> read(List<@Nullable Object> values) {
+      List<String> names = Stream.of(endpoint.method().getParameters()).map(Parameter::getName).toList();
+      for (Object value : values) {
+        if (value instanceof StreamParams stream) {
+          var _ = stream.isRequested(); // Rejects the parameters of a stream.
+        }
+      }
+      Object[] own =
+          Stream.of(watchable.getParameters()).map(each -> values.get(names.indexOf(each.getName()))).toArray();
+      try {
+        return (Read<byte[]>) watchable.invoke(resource, own);
+      } catch (ReflectiveOperationException e) {
+        throw failure(e);
+      }
+    }
+
+    @SuppressWarnings("unchecked") // All watchable endpoints have this type.
     Uni<HttpResult> invoke(List<@Nullable Object> values) {
       try {
         return (Uni<HttpResult>) endpoint.method().invoke(resource, values.toArray());

@@ -1,7 +1,8 @@
 package dev.muster.protocol.rest.config;
 
+import dev.muster.format.json.Json;
 import dev.muster.protocol.http.HttpResult;
-import dev.muster.protocol.http.ResponseCache;
+import dev.muster.service.watch.Views;
 import dev.muster.service.Versioned;
 import dev.muster.service.Workers;
 import io.smallrye.mutiny.Uni;
@@ -13,10 +14,10 @@ public class CachingPageEncoder {
   public static final String DESCRIPTION =
       "Each page scans at most 10,000 entries. Follow `next` even if a page is empty.";
 
-  private final ResponseCache cache;
+  private final Views views;
 
-  CachingPageEncoder(ResponseCache cache) {
-    this.cache = cache;
+  CachingPageEncoder(Views views) {
+    this.views = views;
   }
 
   public Uni<HttpResult> encode(Versioned<?> result) {
@@ -24,6 +25,6 @@ public class CachingPageEncoder {
   }
 
   private HttpResult withPage(HttpResult head, Object page) {
-    return head.withJson(cache.json("page@" + System.identityHashCode(page), page, () -> page));
+    return head.withJson(views.encoded("page@" + System.identityHashCode(page), page, () -> Json.encode(page)));
   }
 }

@@ -1,13 +1,14 @@
 package dev.muster.protocol.rest.config;
 
+import dev.muster.format.json.Json;
 import static dev.muster.protocol.rest.binding.CurrentRequest.context;
 
 import dev.muster.error.MusterException;
-import dev.muster.protocol.http.CachingRenderer;
+
 import dev.muster.protocol.http.EntityTag;
 import dev.muster.protocol.http.Headers;
 import dev.muster.protocol.http.HttpResult;
-import dev.muster.protocol.http.ResponseCache;
+import dev.muster.service.watch.Views;
 import dev.muster.protocol.rest.binding.PollParams;
 import dev.muster.protocol.rest.binding.ReadParams;
 import dev.muster.protocol.rest.binding.StreamParams;
@@ -40,13 +41,13 @@ public final class ConfigHttp {
   }
 
   static StreamOptions streamOptions(
-      PollParams poll, StreamParams stream, boolean withContent, ResponseCache cache) {
+      PollParams poll, StreamParams stream, boolean withContent) {
     return new StreamOptions(
         new ReadParams(poll.consistency()).options(),
         stream.resumeRevision(),
         withContent,
         poll.normalizedQuery(),
-        CachingRenderer.json(cache));
+        Json::encode);
   }
 
   static @Nullable String contentType() {

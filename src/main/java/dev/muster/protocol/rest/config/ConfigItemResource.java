@@ -13,7 +13,7 @@ import dev.muster.protocol.http.ClientHeaders;
 import dev.muster.protocol.http.EntityTag;
 import dev.muster.protocol.http.HttpResult;
 import dev.muster.protocol.http.MediaTypes;
-import dev.muster.protocol.http.ResponseCache;
+import dev.muster.service.watch.Views;
 import dev.muster.protocol.rest.binding.Accepts;
 import dev.muster.protocol.rest.binding.ApiHeader;
 import dev.muster.protocol.rest.binding.DirectWriteParams;
@@ -69,17 +69,16 @@ public class ConfigItemResource {
   private final ConfigService configs;
   private final ConfigStreamService streams;
   private final PublishService publisher;
-  private final ResponseCache cache;
+  
 
   ConfigItemResource(
       ConfigService configs,
       ConfigStreamService streams,
-      PublishService publisher,
-      ResponseCache cache) {
+      PublishService publisher) {
     this.configs = configs;
     this.streams = streams;
     this.publisher = publisher;
-    this.cache = cache;
+    
   }
 
   public record MetadataParams(
@@ -143,7 +142,7 @@ public class ConfigItemResource {
           .watch(
               call(),
               path.key(),
-              ConfigHttp.streamOptions(poll, stream, content != null && content, cache))
+              ConfigHttp.streamOptions(poll, stream, content != null && content))
           .map(HttpResult::events);
     }
     if (content != null) {

@@ -1,12 +1,12 @@
 package dev.muster.protocol.rest.config;
 
+import dev.muster.format.json.Json;
 import static dev.muster.protocol.rest.binding.CurrentRequest.call;
 
 import dev.muster.config.item.ItemMetadata;
 import dev.muster.error.MusterException;
-import dev.muster.protocol.http.CachingRenderer;
 import dev.muster.protocol.http.HttpResult;
-import dev.muster.protocol.http.ResponseCache;
+import dev.muster.service.watch.Views;
 import dev.muster.protocol.rest.binding.Accepts;
 import dev.muster.protocol.rest.binding.ApiHeader;
 import dev.muster.protocol.rest.binding.PageParams;
@@ -39,12 +39,12 @@ import org.jspecify.annotations.Nullable;
 public class ConfigsResource {
   private final ConfigService configs;
   private final ConfigStreamService streams;
-  private final ResponseCache cache;
+  
 
-  ConfigsResource(ConfigService configs, ConfigStreamService streams, ResponseCache cache) {
+  ConfigsResource(ConfigService configs, ConfigStreamService streams) {
     this.configs = configs;
     this.streams = streams;
-    this.cache = cache;
+    
   }
 
   @GET
@@ -84,7 +84,7 @@ public class ConfigsResource {
     if (stream.isRequested("prefix", "content")) {
       return streams
           .watchPrefix(
-              call(), namespace, namePrefix, ConfigHttp.streamOptions(poll, stream, content, cache))
+              call(), namespace, namePrefix, ConfigHttp.streamOptions(poll, stream, content))
           .map(HttpResult::events);
     }
     ItemFilter filter =
@@ -102,7 +102,7 @@ public class ConfigsResource {
             page.cursor(namePrefix),
             poll.options(),
             poll.normalizedQuery(),
-            CachingRenderer.json(cache))
+            Json::encode)
         .map(result -> HttpResult.from(result, HttpResult::withJson));
   }
 

@@ -1,15 +1,17 @@
 package dev.muster.protocol.rest.config;
 
+import dev.muster.format.json.Json;
+import dev.muster.service.watch.BatchPoll;
+import java.util.ArrayList;
 import static dev.muster.protocol.rest.binding.CurrentRequest.call;
 import static dev.muster.protocol.rest.binding.CurrentRequest.context;
 
 import dev.muster.protocol.http.Bodies;
 import dev.muster.protocol.http.BodyBudget;
-import dev.muster.protocol.http.CachingRenderer;
 import dev.muster.protocol.http.ContentEncoding;
 import dev.muster.protocol.http.Headers;
 import dev.muster.protocol.http.HttpResult;
-import dev.muster.protocol.http.ResponseCache;
+import dev.muster.service.watch.Views;
 import dev.muster.protocol.rest.binding.Accepts;
 import dev.muster.protocol.rest.binding.ApiHeader;
 import dev.muster.protocol.rest.binding.CountsHeader;
@@ -22,7 +24,6 @@ import dev.muster.service.RequestLimits;
 import dev.muster.service.Versioned;
 import dev.muster.service.Workers;
 import dev.muster.service.config.BatchPollService;
-import dev.muster.service.config.BatchPollService.Batch;
 import dev.muster.service.watch.ReadOptions;
 import dev.muster.service.watch.ReleasingFlatten;
 import io.smallrye.mutiny.Uni;
@@ -49,17 +50,16 @@ import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 public class PollResource {
   private final BatchPollService polls;
   private final WatchableEndpoints watchable;
-  private final ResponseCache cache;
+  
   private final CountsHeader counts;
 
   PollResource(
       BatchPollService polls,
       WatchableEndpoints watchable,
-      ResponseCache cache,
       CountsHeader counts) {
     this.polls = polls;
     this.watchable = watchable;
-    this.cache = cache;
+    
     this.counts = counts;
   }
 
@@ -111,33 +111,24 @@ public class PollResource {
       PollBody body,
       SortedMap<dev.muster.store.core.Path, Long> known,
       ReadOptions options) {
-    List<PollBody.Watch> watches = body.validWatches();
-    Uni<Versioned<Batch<byte[]>>> items =
-        polls.await(
-            call,
-            known,
-            Objects.requireNonNullElse(body.content(), false),
-            options,
-            CachingRenderer.json(cache));
-    if (watches.isEmpty()) {
-      return items.map(batch -> new PollResponse(batch, List.of()).plain());
+    List<BatchPoll.Entry> watches = new ArrayList<>();
+    for (PollBody.Watch watch : body.validWatches()) {
+      watches.add(new BatchPoll.Entry(() -> watchable.bind(context, watch.path()), watch.etags()));
     }
-    boolean isMinimal = Headers.prefersMinimal(context);
-    boolean waitsLocally = !options.timeout().isZero() && !options.linearizable();
-    boolean keepsWaits = isMinimal && waitsLocally && call.caller().clientId() != null;
-    BiFunction<Call, PollBody.Watch, Uni<HttpResult>> endpoints =
-        (entry, watch) ->
-            watchable.get(
-                context, entry, watch.path(), options.waitingFor(watch.etags(), options.timeout()));
-    Uni<PollResponse> response =
-        Uni.createFrom()
-            .emitter(
-                out -> new PolledWatches(call, endpoints, out).start(items, watches, keepsWaits));
-    boolean isGzip = isMinimal && ContentEncoding.acceptsGzip(context.request());
+    var items =
+        new BatchPollService.Items(known, Objects.requireNonNullElse(body.content(), false), Json::encode);
+    boolean isGzip =
+        !watches.isEmpty()
+            && Headers.prefersMinimal(context)
+            && ContentEncoding.acceptsGzip(context.request());
     // The cache of compressed parts must not retain a secret.
-    return response.flatMap(built ->
-        isGzip && !call.hasRevealedSecret()
-            ? built.compressed()
-            : Uni.createFrom().item(built.plain()));
+    return polls
+        .await(call, items, watches, options)
+        .flatMap(results -> {
+          var response = new PollResponse(results.get());
+          return isGzip && !call.hasRevealedSecret()
+              ? response.compressed()
+              : Uni.createFrom().item(response.plain());
+        });
   }
 }

@@ -1,18 +1,19 @@
 package dev.muster.protocol.rest.config;
 
+import dev.muster.error.MusterException;
 import dev.muster.protocol.http.Gzip;
 import dev.muster.protocol.http.HttpResult;
+import dev.muster.protocol.http.ProblemDetails;
 import dev.muster.service.Versioned;
 import dev.muster.service.config.BatchPollService;
-import dev.muster.service.config.BatchPollService.Batch;
-import dev.muster.store.core.Bytes;
+import dev.muster.service.config.BatchPollService.Changes;
+import dev.muster.service.watch.BatchPoll;
 import io.smallrye.mutiny.Uni;
-import io.vertx.core.buffer.Buffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** Assembles the response to a batch poll from items and bodies that are already encoded. */
@@ -31,28 +32,29 @@ final class PollResponse {
       @Nullable Long etag,
       @Nullable Map<String, Object> body) {}
 
-  private final List<byte[]> parts = new ArrayList<>();
-  private final StringBuilder text = new StringBuilder();
+  private final List<byte[]> parts = new ArrayList<>(3);
+  private final StringBuilder text = new StringBuilder(128);
   private final HttpResult head;
 
-  PollResponse(Versioned<Batch<byte[]>> items, Collection<HttpResult> watches) {
+  PollResponse(BatchPoll.Results<Changes> results) {
+    Versioned<Changes> items = results.own();
+    Changes changes = Objects.requireNonNullElse(items.value(), Changes.NONE);
     head = HttpResult.of(200).withRevision(items.revision());
-    Batch<byte[]> batch = items.get();
     text.append("{\"revision\":").append(items.revision()).append(",\"changed\":[");
     String separator = "";
-    for (byte[] item : batch.changed()) {
+    for (byte[] item : changes.encoded()) {
       text.append(separator);
       writeShared(item);
       separator = ",";
     }
-    text.append("],\"more\":").append(batch.more());
+    text.append("],\"more\":").append(changes.more());
     separator = ",\"watches\":[";
-    for (HttpResult watch : watches) {
+    for (BatchPoll.Outcome watch : results.entries()) {
       text.append(separator);
       write(watch);
       separator = ",";
     }
-    text.append(watches.isEmpty() ? "}\n" : "]}\n");
+    text.append(results.entries().isEmpty() ? "}\n" : "]}\n");
     flushText();
   }
 
@@ -64,19 +66,29 @@ final class PollResponse {
     return Gzip.ofParts(parts).map(head.withHeader("Content-Encoding", "gzip")::withJsonParts);
   }
 
-  private void write(HttpResult watch) {
-    text.append("{\"status\":").append(watch.status());
-    if (watch.revision() >= 0) {
-      text.append(",\"revision\":").append(watch.revision());
+  private void write(BatchPoll.Outcome watch) {
+    MusterException error = watch.error();
+    if (error != null) {
+      HttpResult problem = ProblemDetails.result(error);
+      byte[] body = Objects.requireNonNull(problem.body()).getBytes();
+      write(problem.status(), problem.revision(), problem.etag(), body);
+    } else {
+      Versioned<byte[]> result = Objects.requireNonNull(watch.result());
+      write(result.isUnchanged() ? 304 : 200, result.revision(), result.version(), result.value());
     }
-    if (watch.etag() >= 0) {
-      text.append(",\"etag\":").append(watch.etag());
+  }
+
+  private void write(int status, long revision, long etag, byte @Nullable [] body) {
+    text.append("{\"status\":").append(status);
+    if (revision >= 0) {
+      text.append(",\"revision\":").append(revision);
     }
-    Buffer body = watch.body();
-    Bytes shared = watch.shared();
+    if (etag >= 0) {
+      text.append(",\"etag\":").append(etag);
+    }
     if (body != null) {
       text.append(",\"body\":");
-      writeShared(shared == null ? body.getBytes() : shared.array());
+      writeShared(body);
     }
     text.append('}');
   }

@@ -1,5 +1,6 @@
 package dev.muster.protocol.rest.coordination;
 
+import dev.muster.service.watch.Read;
 import static dev.muster.protocol.rest.binding.CurrentRequest.call;
 import static dev.muster.protocol.rest.coordination.CoordinationHttp.okOrAccepted;
 import static dev.muster.protocol.rest.coordination.CoordinationHttp.participant;
@@ -116,7 +117,7 @@ public class ElectionsResource {
   @APIResponseSchema(Election.class)
   @Events(
       "`elected`, `proclaimed`, `gone` (`session`, `term`, `proclamation`), `queued`, `left`, `settings`")
-  @Watchable
+  
   public Uni<HttpResult> get(
       @BeanParam ElectionPath path, @BeanParam PollParams poll, @BeanParam StreamParams stream) {
     return stream.isRequested()
@@ -127,7 +128,14 @@ public class ElectionsResource {
                 new ReadParams(poll.consistency()).options(),
                 stream.resumeRevision())
             .map(HttpResult::events)
-        : elections.getElection(call(), path.key(), poll.options()).flatMap(HttpResult::json);
+        : watch(path)
+            .run(call(), poll.options())
+            .map(result -> HttpResult.from(result, HttpResult::withJson));
+  }
+
+  @Watchable("get")
+  Read<byte[]> watch(ElectionPath path) {
+    return elections.getElection(path.key(), Json::encode);
   }
 
   @PUT

@@ -1,5 +1,7 @@
 package dev.muster.protocol.rest.coordination;
 
+import dev.muster.format.json.Json;
+import dev.muster.service.watch.Read;
 import static dev.muster.protocol.rest.binding.CurrentRequest.call;
 import static dev.muster.protocol.rest.binding.CurrentRequest.context;
 import static dev.muster.protocol.rest.coordination.CoordinationHttp.participant;
@@ -85,7 +87,7 @@ public class GroupsResource {
       description = "A page contains at most 4 MiB of member data. Follow `next` for the rest.")
   @APIResponseSchema(GroupDetail.class)
   @Events("`joined`, `changed` (a `GroupMember`), `left` (`id`, `revision`)")
-  @Watchable
+  
   public Uni<HttpResult> get(
       @BeanParam GroupPath path,
       @BeanParam PageParams page,
@@ -99,9 +101,14 @@ public class GroupsResource {
                 new ReadParams(poll.consistency()).options(),
                 stream.resumeRevision())
             .map(HttpResult::events)
-        : groups
-            .get(call(), path.key(), page.cursor(), poll.strictOptions())
-            .flatMap(HttpResult::json);
+        : watch(path, page)
+            .run(call(), poll.strictOptions())
+            .map(result -> HttpResult.from(result, HttpResult::withJson));
+  }
+
+  @Watchable("get")
+  Read<byte[]> watch(GroupPath path, PageParams page) {
+    return groups.get(path.key(), page.cursor(), Json::encode);
   }
 
   @GET

@@ -4,7 +4,7 @@ import static dev.muster.protocol.rest.binding.CurrentRequest.call;
 
 import dev.muster.format.json.Json;
 import dev.muster.protocol.http.HttpResult;
-import dev.muster.protocol.http.ResponseCache;
+import dev.muster.service.watch.Views;
 import dev.muster.protocol.rest.binding.PageParams;
 import dev.muster.protocol.rest.binding.PollParams;
 import dev.muster.service.Cursor;
@@ -25,11 +25,11 @@ import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 @Tag(name = "Services")
 public class AllServicesResource {
   private final CatalogService catalog;
-  private final ResponseCache cache;
+  private final Views views;
 
-  AllServicesResource(CatalogService catalog, ResponseCache cache) {
+  AllServicesResource(CatalogService catalog, Views views) {
     this.catalog = catalog;
-    this.cache = cache;
+    this.views = views;
   }
 
   @GET
@@ -44,7 +44,7 @@ public class AllServicesResource {
     ServiceFilter filter = search.filter();
     Cursor cursor = page.cursor();
     var json =
-        new SharedJson<ServiceSet>(cache, cursor, all -> Json.encode(all.page(filter, cursor)));
-    return catalog.list(call(), null, poll.options(), json).map(SharedJson::respond);
+        new SharedJson<ServiceSet>(views, cursor, all -> Json.encode(all.page(filter, cursor)));
+    return catalog.list(null, json).run(call(), poll.options()).map(SharedJson::respond);
   }
 }

@@ -1,5 +1,8 @@
 package dev.muster.protocol.rest.discovery;
 
+import dev.muster.service.watch.Read;
+import java.util.function.BiFunction;
+import dev.muster.service.Call;
 import static dev.muster.error.MusterException.invalidParameter;
 import static dev.muster.protocol.rest.binding.CurrentRequest.call;
 import static dev.muster.protocol.rest.binding.CurrentRequest.context;
@@ -14,7 +17,7 @@ import dev.muster.error.ErrorCode;
 import dev.muster.error.MusterException;
 import dev.muster.protocol.http.Headers;
 import dev.muster.protocol.http.HttpResult;
-import dev.muster.protocol.http.ResponseCache;
+import dev.muster.service.watch.Views;
 import dev.muster.protocol.rest.binding.Accepts;
 import dev.muster.protocol.rest.binding.ApiHeader;
 import dev.muster.protocol.rest.binding.AppliedHeader;
@@ -73,7 +76,7 @@ public class InstancesResource {
   private final CatalogService catalog;
   private final RegistrationService registrations;
   private final DrainService drains;
-  private final ResponseCache cache;
+  private final Views views;
   private final CountsHeader counts;
   private final AppliedHeader applied;
   private final ClusterClock clock;
@@ -82,14 +85,14 @@ public class InstancesResource {
       CatalogService catalog,
       RegistrationService registrations,
       DrainService drains,
-      ResponseCache cache,
+      Views views,
       CountsHeader counts,
       AppliedHeader applied,
       ClusterClock clock) {
     this.catalog = catalog;
     this.registrations = registrations;
     this.drains = drains;
-    this.cache = cache;
+    this.views = views;
     this.counts = counts;
     this.applied = applied;
     this.clock = clock;
@@ -139,7 +142,7 @@ public class InstancesResource {
   @Events(
       "`created`, `changed` (a `ServiceInstance`), `deleted` (`id`, `revision`), `service`"
           + " (`revision`): the service settings changed")
-  @Watchable
+  
   public Uni<HttpResult> list(
       @BeanParam ServicesResource.ServicePath path,
       @BeanParam InstanceFilter filter,
@@ -159,6 +162,37 @@ public class InstancesResource {
               InstanceJson::event)
           .map(HttpResult::events);
     }
+    ReadOptions options = poll.options();
+    String view = subscription(format, poll).apply(call(), options);
+    return catalog
+        .instances(call(), path.key(), options, view, renderer(filter, preferences, format))
+        .map(SharedJson::respond);
+  }
+
+  @Watchable("list")
+  Read<byte[]> watch(
+      ServicesResource.ServicePath path,
+      InstanceFilter filter,
+      InstanceFilter.Preferences preferences,
+      ListFormat format,
+      PollParams poll) {
+    return catalog.instances(
+        path.key(), subscription(format, poll), renderer(filter, preferences, format));
+  }
+
+  /** Returns a function that gives the name of a caller's subscription, or null if it has none. */
+  private static BiFunction<Call, ReadOptions, @Nullable String> subscription(
+      ListFormat format, PollParams poll) {
+    String query = format.cursor() == null ? poll.normalizedQuery() : null;
+    boolean hasPreference = context().request().headers().contains("Prefer");
+    return (call, options) ->
+        hasPreference || call.caller().clientId() != null || !options.known().isEmpty()
+            ? query
+            : null;
+  }
+
+  private Function<ServiceView, Observation<byte[]>> renderer(
+      InstanceFilter filter, InstanceFilter.Preferences preferences, ListFormat format) {
     boolean compact = format.form() != null;
     boolean firstPage = format.cursor() == null;
     Cursor page = format.page();
@@ -166,33 +200,19 @@ public class InstancesResource {
     Selection selection = filter.selection(preferences, compact ? Health.CRITICAL : null, null);
     var json =
         new SharedJson<ServiceView>(
-            cache,
+            views,
             page,
             service ->
                 compact
                     ? InstanceJson.compact(service, selection)
                     : InstanceJson.page(service, selection, page));
-    Function<ServiceView, Observation<byte[]>> render =
-        service -> {
+    return service -> {
           Observation<byte[]> list = json.apply(service);
           // The ETag covers all pages, so only a complete list can show that nothing changed.
           boolean complete = compact || (firstPage && service.size() <= page.limit());
           return complete ? list.withFingerprint(list.value()) : list;
         };
-    ReadOptions options = poll.options();
-    boolean subscribes =
-        call().caller().clientId() != null
-            || !options.known().isEmpty()
-            || context().request().headers().contains("Prefer");
-    return catalog
-        .instances(
-            call(),
-            path.key(),
-            options,
-            subscribes && firstPage ? poll.normalizedQuery() : null,
-            render)
-        .map(SharedJson::respond);
-  }
+    }
 
   @GET
   @Path("/{id}")

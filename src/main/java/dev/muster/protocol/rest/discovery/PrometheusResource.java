@@ -8,7 +8,7 @@ import dev.muster.error.ErrorCode;
 import dev.muster.error.MusterException;
 import dev.muster.format.json.Json;
 import dev.muster.protocol.http.HttpResult;
-import dev.muster.protocol.http.ResponseCache;
+import dev.muster.service.watch.Views;
 import dev.muster.protocol.rest.binding.PollParams;
 import dev.muster.service.RequestLimits;
 import dev.muster.service.discovery.CatalogService;
@@ -35,11 +35,11 @@ import org.jspecify.annotations.Nullable;
 @Tag(name = "Services")
 public class PrometheusResource {
   private final CatalogService catalog;
-  private final ResponseCache cache;
+  private final Views views;
 
-  PrometheusResource(CatalogService catalog, ResponseCache cache) {
+  PrometheusResource(CatalogService catalog, Views views) {
     this.catalog = catalog;
-    this.cache = cache;
+    this.views = views;
   }
 
   @GET
@@ -57,7 +57,7 @@ public class PrometheusResource {
     Selection selection = filter.selection(Failover.OWN);
     var json =
         new SharedJson<ServiceSet>(
-            cache, "prometheus?" + poll.normalizedQuery(), all -> encode(all, selection));
+            views, "prometheus?" + poll.normalizedQuery(), all -> encode(all, selection));
     return catalog
         .services(call(), namespace, service, poll.options(), json)
         .map(SharedJson::respond);

@@ -1,5 +1,6 @@
 package dev.muster.protocol.rest.discovery;
 
+import dev.muster.service.watch.Read;
 import static dev.muster.protocol.rest.binding.CurrentRequest.call;
 import static dev.muster.protocol.rest.binding.CurrentRequest.precondition;
 
@@ -10,7 +11,7 @@ import dev.muster.error.ErrorCode;
 import dev.muster.error.MusterException;
 import dev.muster.format.json.Json;
 import dev.muster.protocol.http.HttpResult;
-import dev.muster.protocol.http.ResponseCache;
+import dev.muster.service.watch.Views;
 import dev.muster.protocol.rest.binding.Accepts;
 import dev.muster.protocol.rest.binding.ApiHeader;
 import dev.muster.protocol.rest.binding.PageParams;
@@ -70,19 +71,19 @@ public class ServicesResource {
   private final SettingsService settings;
   private final ProtectionService protection;
   private final SubscriberService subscribers;
-  private final ResponseCache cache;
+  private final Views views;
 
   ServicesResource(
       CatalogService catalog,
       SettingsService settings,
       ProtectionService protection,
       SubscriberService subscribers,
-      ResponseCache cache) {
+      Views views) {
     this.catalog = catalog;
     this.settings = settings;
     this.protection = protection;
     this.subscribers = subscribers;
-    this.cache = cache;
+    this.views = views;
   }
 
   public record ServicePath(@RestPath String namespace, @RestPath String service) {
@@ -138,7 +139,7 @@ public class ServicesResource {
   @Produces(HttpResult.JSON)
   @APIResponseSchema(ServicePage.class)
   @Events("`created`, `deleted` (`name`, `revision`)")
-  @Watchable
+  
   public Uni<HttpResult> list(
       @RestPath String namespace,
       @BeanParam ServiceSearch search,
@@ -151,12 +152,17 @@ public class ServicesResource {
           .watchServices(call(), namespace, options, stream.resumeRevision())
           .map(HttpResult::events);
     }
+    return watch(namespace, search, page).run(call(), poll.options()).map(SharedJson::respond);
+  }
+
+  @Watchable("list")
+  Read<byte[]> watch(String namespace, ServiceSearch search, PageParams page) {
     ServiceFilter filter = search.filter();
     Cursor cursor = page.cursor();
     var json =
         new SharedJson<ServiceSet>(
-            cache, cursor, all -> Json.encode(all.page(filter, cursor).withoutNamespaces()));
-    return catalog.list(call(), namespace, poll.options(), json).map(SharedJson::respond);
+            views, cursor, all -> Json.encode(all.page(filter, cursor).withoutNamespaces()));
+    return catalog.list(namespace, json);
   }
 
   @GET

@@ -37,18 +37,5 @@ public record AppQuery(ClientSpec client, boolean resolve, boolean partial, bool
         + String.join(", ", layers.withheld());
   }
 
-  String cacheKey() {
-    StringBuilder key = new StringBuilder("\neffective\n");
-    key.append(client.namespace()).append('\n').append(client.app()).append('\n');
-    client.profiles().forEach(profile -> key.append(profile).append(','));
-    client
-        .labels()
-        .forEach((name, value) -> key.append('\n').append(name).append('=').append(value));
-    key.append('\n').append(client.items()).append(client.extensions()).append(client.sharedApps());
-    key.append('\n').append(client.envFiles());
-    if (client.configServer() != null) {
-      key.append(client.configServer().searchPaths());
-    }
-    return key.append('\n').append(resolve).append(allCanaries).toString();
-  }
+  
 }

@@ -1,5 +1,11 @@
 package dev.muster.service.config.effective;
 
+import dev.muster.service.watch.Read;
+import dev.muster.service.watch.Views;
+import dev.muster.service.watch.Watch;
+import java.time.Duration;
+import dev.muster.store.memory.Heap;
+import dev.muster.access.permission.Address;
 import dev.muster.config.WriteResult;
 import dev.muster.config.change.DirectChanges;
 import dev.muster.config.effective.EffectiveConfigs;
@@ -26,7 +32,7 @@ import dev.muster.service.Workers;
 import dev.muster.service.config.DeliveryTracker;
 import dev.muster.service.config.ItemKey;
 import dev.muster.service.config.ItemWatches;
-import dev.muster.service.config.Renderer;
+
 import dev.muster.service.config.SecretAccess;
 import dev.muster.service.config.Tracking;
 import dev.muster.service.config.WriteResults;
@@ -47,83 +53,81 @@ import org.jspecify.annotations.Nullable;
 /** Merges the items that apply to an application. */
 @Singleton
 public class EffectiveService {
+  private static final Duration MERGE_PATIENCE = Duration.ofSeconds(10);
+
   private final DirectChanges items;
   private final EffectiveConfigs configs;
   private final BlockingQueries queries;
   private final DeliveryTracker tracker;
-  private final SharedSearches searches;
+  private final MergeBudget merges = new MergeBudget(Heap.MERGE_BYTES, MERGE_PATIENCE);
+  private final EffectiveQuery.Shared shared;
 
   EffectiveService(
       DirectChanges items,
       EffectiveConfigs configs,
       BlockingQueries queries,
+      Views views,
       DeliveryTracker tracker,
       ItemWatches watches) {
-    this.searches = new SharedSearches(watches);
     this.items = items;
     this.configs = configs;
     this.queries = queries;
     this.tracker = tracker;
+    this.shared = new EffectiveQuery.Shared(configs, views, watches, merges, tracker);
   }
 
-  public record Resolved<R>(R configuration, boolean canary, @Nullable String warning) {}
+  /** An encoded configuration. Callers share the array, so it must not be changed. */
+  @SuppressWarnings("ArrayRecordComponent")
+  public record Resolved(byte[] configuration, boolean canary, @Nullable String warning) {}
 
   public record Previewed(EffectiveConfig effective, Configuration details) {}
 
   /**
-   * Returns the effective configuration to serve to the caller. Needs read permission on each
-   * layer, decrypts secrets and records deliveries.
+   * Reads the effective configuration to serve to a caller. Needs read permission on each layer,
+   * decrypts secrets and records deliveries.
+   *
+   * @param render converts the configuration on any thread
    */
-  public <R> Uni<Versioned<Resolved<R>>> resolve(
-      Call call,
-      AppQuery query,
-      boolean withCanaries,
-      ReadOptions options,
-      Tracking tracking,
-      Renderer<EffectiveConfig, R> renderer) {
-    String namespace = query.client().namespace();
-    var poll =
-        new EffectivePoll<>(
-            configs,
-            searches,
-            tracker,
-            call,
-            query,
-            withCanaries,
-            options.known(),
-            tracking,
-            renderer);
-    Supplier<Uni<Versioned<Resolved<R>>>> read =
-        () ->
-            queries
-                .poll(call, options, WatchPoint.node(NamespaceNodes.path(namespace)), poll)
-                .onTermination()
-                .invoke((result, failure, cancelled) -> poll.end(result));
-    boolean isStart = withCanaries && tracking.delivers() && options.known().isEmpty();
-    return call.perform(Action.BROWSE, Addresses.configs(namespace))
-        .run(() -> isStart ? after(tracker.starting(call, query.client()), read) : read.get());
+  public <T> Read<T> resolve(EffectiveRead read, Function<Resolved, T> render) {
+    String namespace = read.query().client().namespace();
+    Address address = Addresses.configs(namespace);
+    WatchPoint point = WatchPoint.node(NamespaceNodes.path(namespace));
+    return new Read<>(
+        queries,
+        (call, options) -> call.perform(Action.BROWSE, address),
+        (call, options) -> {
+          var query = new EffectiveQuery<>(shared, call, read, options.known(), render);
+          return new Watch<>(call, options, point, query.subscription, query)
+              .after(options.known().isEmpty() ? seat(call, read) : null);
+        });
   }
 
-  /** Stays on the calling thread if there is nothing to wait for, which is the usual case. */
-  private static <T> Uni<T> after(CompletableFuture<?> first, Supplier<Uni<T>> next) {
-    return first.isDone()
-        ? next.get()
-        : Workers.resumeOnEventLoop(Uni.createFrom().completionStage(first)).chain(next::get);
+  /** Returns the decision whether a starting process is a canary, or null if none is pending. */
+  private @Nullable Uni<?> seat(Call call, EffectiveRead read) {
+    if (!read.withCanaries() || !read.tracking().delivers() || read.asApplication()) {
+      return null;
+    }
+    CompletableFuture<?> decided = tracker.starting(call, read.query().client());
+    return decided.isDone() ? null : Uni.createFrom().completionStage(decided);
   }
 
   /** Fills the placeholders in a Spring client's file from its layers. Records no deliveries. */
   public Uni<String> interpolate(
       Call call, ClientSpec client, Map<String, String> overrides, String text) {
-    Renderer<EffectiveConfig, SpringEnvironment> environment =
-        (key, merged) -> new SpringEnvironment(merged.get().layers().layers(), overrides);
-    return resolve(
-            call,
-            new AppQuery(client, false, false),
-            true,
-            ReadOptions.LOCAL,
-            new Tracking("", false),
-            environment)
-        .flatMap(result -> Workers.offload(() -> result.get().configuration().resolve(text)));
+    var query = new AppQuery(client, false, false);
+    Function<State, String> fill =
+        state -> {
+          NamespaceChecks.requireExists(state, client.namespace());
+          var caller = Recipient.of(state, call, query, call.caller().recipient().isIdentified());
+          return merges.run(memory -> {
+            var search = new SearchTrace(caller, item -> memory.addItem(state, client.namespace(), item));
+            Layers layers = query.requireNoWithheldSecrets(configs.layers(state, client, search));
+            return new SpringEnvironment(layers.layers(), overrides).resolve(text);
+          });
+        };
+    return call.perform(Action.BROWSE, Addresses.configs(client.namespace()))
+        .run(() -> queries.readOnWorker(call, ReadOptions.LOCAL, fill))
+        .map(Versioned::get);
   }
 
   /** Returns the prefixes of the folders in which a Spring client's plain files are looked up. */
@@ -157,18 +161,34 @@ public class EffectiveService {
       boolean diff,
       ReadOptions options) {
     String namespace = query.client().namespace();
-    Viewer viewer = item -> SecretAccess.tryReveal(call, new ItemKey(namespace, item));
+    
     Function<State, Versioned<Previewed>> preview =
         state -> {
           State edited = apply(state, namespace, edits, appNamedLayers);
-          return Versioned.at(state.revision(), merge(state, edited, query, viewer, diff))
-              .largeIf(true);
+          Previewed previewed =
+              merges.run(memory -> merge(state, edited, query, viewer(call, edited, namespace, memory), diff));
+          return Versioned.at(state.revision(), previewed).largeIf(true);
         };
     return call.perform(Action.READ, Addresses.configs(namespace))
         .run(() ->
             queries
                 .state(call, options)
                 .flatMap(state -> Workers.offload(() -> preview.apply(state))));
+  }
+
+  /** Returns the viewer of a preview, which gets no canaries and may read all items. */
+  private static Viewer viewer(Call call, State state, String namespace, MergeBudget.Share memory) {
+    return new Viewer() {
+      @Override
+      public boolean mayReveal(String item) {
+        return SecretAccess.tryReveal(call, new ItemKey(namespace, item));
+      }
+
+      @Override
+      public void checkRead(String item) {
+        memory.addItem(state, namespace, item);
+      }
+    };
   }
 
   private State apply(

@@ -1,5 +1,7 @@
 package dev.muster.service.config.fallback;
 
+import dev.muster.service.watch.Trigger;
+import dev.muster.service.watch.LateSubscription;
 import dev.muster.access.permission.Verb;
 import dev.muster.config.delivery.Watchlist;
 import dev.muster.config.effective.layer.EffectiveLimits;
@@ -124,7 +126,7 @@ public class FallbackService {
                                 ReadOptions.LOCAL.waitingFor(List.of(UNCHANGED), timeout),
                                 WatchPoint.node(NamespaceNodes.path(namespace)),
                                 poll)))
-                .eventually(poll::end));
+                .eventually(poll.subscription::close));
   }
 
   /** Reads linearizably if this node lacks the minimum revision, which may never arrive. */
@@ -167,7 +169,7 @@ public class FallbackService {
     private final Call call;
     private final String namespace;
     private final Map<String, Watch> watches;
-    private @Nullable Subscription subscription;
+    private final LateSubscription subscription = new LateSubscription();
 
     /** The names of the latest observation. Other applications' items do not wake the poll. */
     private volatile ItemWatches.@Nullable Names names;
@@ -179,8 +181,8 @@ public class FallbackService {
     }
 
     @Override
-    public CompletableFuture<?> watch(long afterRevision) {
-      return Objects.requireNonNull(names).watch(afterRevision);
+    public void watch(Trigger trigger, long afterRevision) {
+ trigger.on(Objects.requireNonNull(names).watch(afterRevision));
     }
 
     @Override
@@ -207,15 +209,14 @@ public class FallbackService {
         }
       });
       names = itemWatches.items(namespace, searched.stream());
-      if (changed.isEmpty()) {
-        subscribe(state, items);
-      }
+      if (changed.isEmpty() && !items.isEmpty()) {
+ subscription.open(() -> subscribe(state, items));
+ }
       return Observation.of(changed.isEmpty() ? UNCHANGED : state.revision(), () -> changed)
           .withFingerprint(() -> fingerprint.toString().getBytes(StandardCharsets.UTF_8));
     }
 
-    private synchronized void subscribe(State state, Map<String, Node> items) {
-      if (subscription == null && !items.isEmpty()) {
+    private Subscription subscribe(State state, Map<String, Node> items) {
         SortedMap<Path, Long> revisions = new TreeMap<>();
         // During a rollout, only the client's reads show which content it has.
         items.forEach((name, item) ->
@@ -224,15 +225,7 @@ public class FallbackService {
                 state.tree().find(Rollouts.path(namespace, name)) == null
                     ? item.stat().modifiedRevision()
                     : WatchTargets.UNKNOWN_REVISION));
-        subscription = tracker.poll(call, "", tracker.share(Watchlist.of(revisions)));
-      }
-    }
-
-    synchronized void end() {
-      if (subscription != null) {
-        subscription.close();
-      }
-      subscription = Subscription.NONE; // An evaluation that is still running must not subscribe.
+        return tracker.poll(call, "", tracker.share(Watchlist.of(revisions)));
     }
   }
 }

@@ -1,5 +1,6 @@
 package dev.muster.service.config.effective;
 
+import dev.muster.service.watch.View;
 import static dev.muster.service.config.effective.WatchFixture.NONE;
 import static dev.muster.service.config.effective.WatchFixture.NS;
 import static dev.muster.service.config.effective.WatchFixture.plan;
@@ -136,11 +137,11 @@ class EffectiveWatchesTest {
     try (var silent = new LocalStore()) {
       assertThrows(
           AssertionError.class,
-          () -> runHistory(1, () -> new SharedSearches(new ItemWatches(silent), Runnable::run)));
+          () -> runHistory(1, () -> world.startNode(new ItemWatches(silent))));
     }
   }
 
-  private void runHistory(long seed, Supplier<SharedSearches> newNode) {
+  private void runHistory(long seed, Supplier<EffectiveQuery.Shared> newNode) {
     var random = new SplittableRandom(seed);
     var nodes = new ArrayList<>(List.of(newNode.get(), newNode.get()));
     List<Client> clients =
@@ -265,8 +266,8 @@ class EffectiveWatchesTest {
   @ParameterizedTest
   @CsvSource({"true, true", "true, false", "false, true", "false, false"})
   void anotherApplicationsWorkWakesSearchesAndSendsNothing(boolean isSpring, boolean hasSecret) {
-    SharedSearches first = world.startNode();
-    SharedSearches second = world.startNode();
+    EffectiveQuery.Shared first = world.startNode();
+    EffectiveQuery.Shared second = world.startNode();
     world.put("application.yml", "password: a", hasSecret);
     world.put("cart.yml", "size: 1", false);
     List<Client> others =
@@ -303,7 +304,7 @@ class EffectiveWatchesTest {
   @Test
   void aChangeIsDecryptedOnceAndThenForgotten() {
     world.put("application.yml", "password: a", true);
-    SharedSearches node = world.startNode();
+    EffectiveQuery.Shared node = world.startNode();
     List<Client> clients =
         IntStream.range(0, 10)
             .mapToObj(i -> world.new Client("c" + i, "cart", true, node))
@@ -314,27 +315,29 @@ class EffectiveWatchesTest {
     assertEquals(2, world.searches, "a secret moves the one search to a worker");
     assertTrue(clients.stream().allMatch(each -> each.outcome().contains("hunter2")));
 
-    world.expireSecrets();
-    assertNull(node.find(viewOf(clients.get(0))).layers());
-    assertTrue(world.new Client("late", "cart", true, node).outcome().contains("hunter2"));
-    assertNull(node.find(viewOf(clients.get(0))).layers());
-  }
+    View shared = clients.get(0).view;
+    assertTrue(clients.stream().allMatch(each -> each.view == shared), "all wait in one view");
+    assertNotNull(node.views().body(shared));
 
-  private CallerView viewOf(Client client) {
-    return new CallerView(
-        world.store.local(), client.call, new AppQuery(client.spec, false, false), true);
+    world.expireSecrets();
+    assertNull(node.views().body(shared));
+    world.searches = 0;
+    clients.forEach(Client::poll);
+    assertEquals(0, world.searches, "a view without its body still confirms an ETag");
+    assertTrue(world.new Client("late", "cart", true, node).outcome().contains("hunter2"));
+    assertNull(node.views().body(shared));
   }
 
   @Test
   void aSharedSecretServesNoCallerWithoutTheRight() {
     world.put("application.yml", "password: hunter2", true);
     Client client = world.new Client("c", "cart", true, world.startNode());
-    CallerView caller = viewOf(client);
+    
     assertTrue(client.outcome().contains("hunter2"));
-    assertNotNull(client.node.find(caller).layers());
+    assertNotNull(client.node.views().body(client.view));
 
     client.grant(Verb.READ);
-    assertNull(client.node.find(caller));
+    client.held = null;
     client.poll();
     assertEquals(ErrorCode.NOT_ALLOWED, client.error);
   }

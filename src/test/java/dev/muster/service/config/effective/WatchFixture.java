@@ -1,5 +1,11 @@
 package dev.muster.service.config.effective;
 
+import dev.muster.service.watch.View;
+import dev.muster.service.watch.Views;
+import dev.muster.service.watch.Trigger;
+import java.time.Duration;
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import dev.muster.access.identity.Identity;
 import dev.muster.access.permission.Grant;
 import dev.muster.access.permission.Verb;
@@ -59,7 +65,7 @@ final class WatchFixture implements AutoCloseable {
   final Secrets secrets = new Secrets(TestMasterKeys.of("a"));
   final DirectChanges items = new DirectChanges(store, secrets).withRevealPermission();
   final RolloutWriter rollouts = new RolloutWriter(store, secrets);
-  final List<Runnable> secretExpiries = new ArrayList<>();
+  private long nanos;
   int searches;
   int evaluations;
 
@@ -84,14 +90,18 @@ final class WatchFixture implements AutoCloseable {
   }
 
   /** Returns the memory of a node that has just started. */
-  SharedSearches startNode() {
-    return new SharedSearches(new ItemWatches(store), secretExpiries::add);
+  EffectiveQuery.Shared startNode() {
+    return startNode(new ItemWatches(store));
   }
 
-  /** Lets the time pass for which the nodes keep decrypted layers. */
+  EffectiveQuery.Shared startNode(ItemWatches watches) {
+    var merges = new MergeBudget(1 << 30, Duration.ZERO);
+    return new EffectiveQuery.Shared(counted, new Views(() -> nanos), watches, merges, null);
+  }
+
+  /** Lets the time pass for which the nodes keep the bodies with secrets. */
   void expireSecrets() {
-    secretExpiries.forEach(Runnable::run);
-    secretExpiries.clear();
+    nanos += Views.SECRET_KEPT_FOR.toNanos();
   }
 
   static Content yaml(String text) {
@@ -133,6 +143,15 @@ final class WatchFixture implements AutoCloseable {
 
   /** A configuration, or the code of an error with the ETag 0. */
   record Served(String text, long etag) {
+    byte[] encode() {
+      return (etag + " " + text).getBytes(UTF_8);
+    }
+
+    static Served decode(byte[] body) {
+      String[] parts = new String(body, UTF_8).split(" ", 2);
+      return new Served(parts[1], Long.parseLong(parts[0]));
+    }
+
     static Served of(EffectiveConfig config) {
       return new Served(
           config.values() + " " + config.layers().fingerprint(), config.layers().revision());
@@ -142,7 +161,7 @@ final class WatchFixture implements AutoCloseable {
   final class Client {
     final String name;
     final ClientSpec spec;
-    SharedSearches node;
+    EffectiveQuery.Shared node;
     Call call;
     Served held;
     ErrorCode error;
@@ -151,10 +170,13 @@ final class WatchFixture implements AutoCloseable {
     /** The newest version of the open poll, which the client learns only if that poll times out. */
     long pendingEtag;
 
-    private EffectivePoll<Served> poll;
+    /** The view in which the open poll waits. */
+    View view;
+
+    private EffectiveQuery<Served> poll;
     private CompletableFuture<?> trigger = new CompletableFuture<>();
 
-    Client(String name, String application, boolean isSpring, SharedSearches node) {
+    Client(String name, String application, boolean isSpring, EffectiveQuery.Shared node) {
       ClientSpec own =
           ClientSpec.of(NS, application, List.of("prod"))
               .withLabels(new TreeMap<>(Map.of("zone", "a")));
@@ -175,17 +197,12 @@ final class WatchFixture implements AutoCloseable {
     /** Replaces the open poll. */
     void poll() {
       call = newCall();
-      poll =
-          new EffectivePoll<>(
-              counted,
-              node,
-              null,
-              call,
-              new AppQuery(spec, false, false),
-              true,
-              held == null ? List.of() : List.of(held.etag),
-              new Tracking("", false),
-              (key, merged) -> Served.of(merged.get()));
+      var encoding = new Encoding("", merged -> Served.of(merged).encode());
+      var read =
+          new EffectiveRead(
+              new AppQuery(spec, false, false), false, true, new Tracking("", false), () -> encoding);
+      List<Long> known = held == null ? List.of() : List.of(held.etag);
+      poll = new EffectiveQuery<>(node, call, read, known, sent -> Served.decode(sent.configuration()));
       evaluate();
     }
 
@@ -215,9 +232,13 @@ final class WatchFixture implements AutoCloseable {
             Objects.requireNonNullElseGet(poll.observeInline(state), () -> poll.observe(state));
         pendingEtag = found.version();
         if (found.isUnchanged()) {
-          trigger = poll.watch(state.revision());
+          view = found.view();
+ var next = new Trigger();
+ poll.watch(next, state.revision());
+ trigger = next;
         } else {
-          held = found.value().get().configuration();
+          held = found.value().get();
+ assertEquals(found.version(), held.etag, "the body has its ETag");
           deliveries++;
           poll();
         }

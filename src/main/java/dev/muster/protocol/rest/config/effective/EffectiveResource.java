@@ -1,15 +1,18 @@
 package dev.muster.protocol.rest.config.effective;
 
+import dev.muster.service.watch.Read;
+import dev.muster.service.config.effective.Encoding;
+import dev.muster.service.config.effective.EffectiveRead;
+import dev.muster.config.effective.layer.ClientSpec;
 import static dev.muster.protocol.rest.binding.CurrentRequest.call;
 
 import dev.muster.config.effective.merge.EffectiveConfig;
 import dev.muster.error.MusterException;
 import dev.muster.format.edit.PropertyForm;
 import dev.muster.format.json.Json;
-import dev.muster.protocol.http.CachingRenderer;
 import dev.muster.protocol.http.Headers;
 import dev.muster.protocol.http.HttpResult;
-import dev.muster.protocol.http.ResponseCache;
+import dev.muster.service.watch.Views;
 import dev.muster.protocol.rest.binding.Accepts;
 import dev.muster.protocol.rest.binding.ApiHeader;
 import dev.muster.protocol.rest.binding.CountsHeader;
@@ -27,7 +30,6 @@ import dev.muster.service.RequestLimits;
 import dev.muster.service.Versioned;
 import dev.muster.service.Workers;
 import dev.muster.service.config.effective.AppQuery;
-import dev.muster.service.config.effective.ApplicationRules;
 import dev.muster.service.config.effective.ConfigServerSettings;
 import dev.muster.service.config.effective.Configuration;
 import dev.muster.service.config.effective.EffectiveService;
@@ -64,20 +66,19 @@ public class EffectiveResource {
   private static final String WARNING = "Muster-Warning";
 
   private final EffectiveService configs;
-  private final ApplicationRules applicationRules;
-  private final ResponseCache cache;
+  
+  
   private final CountsHeader counts;
   private final ConfigServerSettings spring;
 
   EffectiveResource(
       EffectiveService configs,
-      ApplicationRules applicationRules,
-      ResponseCache cache,
+      
       CountsHeader counts,
       ConfigServerSettings spring) {
-    this.applicationRules = applicationRules;
+    
     this.configs = configs;
-    this.cache = cache;
+    
     this.counts = counts;
     this.spring = spring;
   }
@@ -133,7 +134,7 @@ public class EffectiveResource {
         @Content(mediaType = "application/yaml", schema = @Schema(type = SchemaType.STRING))
       })
   @Statuses(422)
-  @Watchable
+  
   public Uni<HttpResult> get(
       @BeanParam EffectiveParams params,
       @Parameter(description = "`false` returns published content only, even to a canary client")
@@ -149,48 +150,68 @@ public class EffectiveResource {
           @RestQuery
           boolean canaries,
       @BeanParam PollParams poll) {
+    EffectiveRead read = read(params, rollouts, asApplication, canaries, poll);
+    boolean isMinimal = Headers.prefersMinimal(CurrentRequest.context());
+    counts.acceptWithPoll();
+    return configs
+        .resolve(read, Function.identity())
+        .run(call(), poll.options())
+        .map(result ->
+            HttpResult.from(result, (head, value) -> respond(head, params.as(), value, isMinimal)));
+  }
+
+  @Watchable("get")
+  Read<byte[]> watch(
+      EffectiveParams params,
+      boolean rollouts,
+      boolean asApplication,
+      boolean canaries,
+      PollParams poll) {
+    EffectiveRead read = read(params, rollouts, asApplication, canaries, poll);
+    if (PropertyForm.named(params.as())
+        .filter(form -> !form.contentType().equals(HttpResult.JSON))
+        .isPresent()) {
+      throw MusterException.invalidParameter("as", "must be a JSON format in a batch poll");
+    }
+    return configs.resolve(read, Resolved::configuration);
+  }
+
+  private EffectiveRead read(
+      EffectiveParams params,
+      boolean rollouts,
+      boolean asApplication,
+      boolean canaries,
+      PollParams poll) {
     if (asApplication && params.hasOwnRules()) {
       throw MusterException.invalidParameter(
           "asApplication", "must not be combined with items, extensions or as=spring");
     }
     AppQuery query = params.isSpring() ? params.springQuery(spring) : params.query();
+    Encoding encoding = encoding(params, query.client());
+    return new EffectiveRead(
+        new AppQuery(query.client(), query.resolve(), query.partial(), canaries),
+        asApplication,
+        rollouts && !canaries,
+        ConfigHttp.tracking(poll),
+        () -> encoding);
+  }
+
+  private Encoding encoding(EffectiveParams params, ClientSpec client) {
     String format = params.as();
     String prefix = params.variablePrefix();
     boolean isMinimal = Headers.prefersMinimal(CurrentRequest.context());
     Function<EffectiveConfig, Record> json =
-        isMinimal ? Configuration::minimal : merged -> Configuration.of(query.client(), merged);
-    var renderer =
-        new CachingRenderer<EffectiveConfig>(
-            cache,
-            prefix + format + isMinimal,
-            merged ->
-                params.isSpring()
-                    ? Json.encode(SpringConfiguration.of(merged.layers(), spring.overrides()))
-                    : encode(format, prefix, merged, () -> json.apply(merged)));
-    Call call = call();
-    if (call.isEntry()
-        && PropertyForm.named(format)
-            .filter(form -> !form.contentType().equals(HttpResult.JSON))
-            .isPresent()) {
-      throw MusterException.invalidParameter("as", "must be a JSON format in a batch poll");
-    }
-    counts.acceptWithPoll();
-    ReadOptions options = poll.options();
-    var tracking = ConfigHttp.tracking(poll);
-    Function<AppQuery, Uni<Versioned<Resolved<byte[]>>>> resolve =
-        own -> {
-          var full = new AppQuery(own.client(), own.resolve(), own.partial(), canaries);
-          return configs.resolve(call, full, rollouts && !canaries, options, tracking, renderer);
-        };
-    return (asApplication
-            ? applicationRules.apply(call, query, options).flatMap(resolve::apply)
-            : resolve.apply(query))
-        .map(result ->
-            HttpResult.from(result, (head, value) -> respond(head, format, value, isMinimal)));
+        isMinimal ? Configuration::minimal : merged -> Configuration.of(client, merged);
+    return new Encoding(
+        prefix + format + isMinimal,
+        merged ->
+            params.isSpring()
+                ? Json.encode(SpringConfiguration.of(merged.layers(), spring.overrides()))
+                : encode(format, prefix, merged, () -> json.apply(merged)));
   }
 
   private static HttpResult respond(
-      HttpResult head, String format, Resolved<byte[]> value, boolean isMinimal) {
+      HttpResult head, String format, Resolved value, boolean isMinimal) {
     String warning = value.warning();
     return ConfigHttp.markCanary(withBody(head, format, value.configuration()), value.canary())
         .withHeaders(isMinimal ? Map.of("Cache-Control", "no-store") : Map.of())
