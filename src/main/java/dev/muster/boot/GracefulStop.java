@@ -1,6 +1,7 @@
 package dev.muster.boot;
 
 import dev.muster.protocol.http.AcceptGates;
+import dev.muster.protocol.http.DirectEntry;
 import dev.muster.protocol.nacos.NacosServer;
 import dev.muster.service.watch.WaitingCalls;
 import dev.muster.store.replicated.ReplicatedStore;
@@ -26,6 +27,7 @@ import java.util.function.LongSupplier;
 @Singleton
 record GracefulStop(
     WaitingCalls waiting,
+    DirectEntry direct,
     NacosServer nacos,
     ReplicatedStore store,
     ShutdownConfig config,
@@ -36,6 +38,7 @@ record GracefulStop(
   private static final long TOTAL_NANOS_MAX = TimeUnit.SECONDS.toNanos(5);
 
   void stop(@Observes ShutdownDelayInitiatedEvent event) {
+    direct.close();
     List<Runnable> departures = new ArrayList<>(waiting.beginDrain());
     departures.addAll(nacos.beginDrain());
     Collections.shuffle(departures);
@@ -55,6 +58,7 @@ record GracefulStop(
     }
     // A client that returns meanwhile waits until then. An immediate response would make it spin.
     vertx.setTimer(Math.max(1, delayMillis), fired -> waiting.drain(true));
+    config.timeout().ifPresent(direct::awaitResponses);
   }
 
   /** Runs the actions at even intervals, and catches up if the thread falls behind. */

@@ -97,16 +97,20 @@ public final class Bodies {
 
   /** Like {@link #json}, but yields null if the request has no body. */
   public static <T> Uni<@Nullable T> optionalJson(RoutingContext context, Class<T> type) {
-    HttpServerRequest request = context.request();
-    String length = request.getHeader(HttpHeaderNames.CONTENT_LENGTH);
-    boolean hasNoBody =
-        length == null && !isChunked(request) && request.version() != HttpVersion.HTTP_2;
-    if (hasNoBody || "0".equals(length)) {
+    if (isAbsent(context.request())) {
       return Uni.createFrom().nullItem();
     }
     requireJson(context);
     return bytes(context, RequestLimits.JSON_BODY_BYTES_MAX)
         .map(json -> json.length == 0 ? null : Json.decode(json, type));
+  }
+
+  /** Returns whether the headers show that the request has no body. */
+  public static boolean isAbsent(HttpServerRequest request) {
+    String length = request.getHeader(HttpHeaderNames.CONTENT_LENGTH);
+    return length == null
+        ? !isChunked(request) && request.version() != HttpVersion.HTTP_2
+        : length.equals("0");
   }
 
   static boolean isChunked(HttpServerRequest request) {

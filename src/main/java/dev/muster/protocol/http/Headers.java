@@ -5,7 +5,6 @@ import dev.muster.error.MusterException;
 import dev.muster.service.RequestLimits;
 import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.util.AsciiString;
-import io.vertx.core.MultiMap;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.ext.web.RoutingContext;
@@ -21,6 +20,7 @@ public final class Headers {
   private static final String WANTS_EVENTS = Headers.class.getName() + ".wantsEvents";
   private static final String WAIT_LIMIT = Headers.class.getName() + ".waitLimit";
 
+  private static final String EVENTS = "text/event-stream";
   private static final AsciiString PREFER = AsciiString.cached("Prefer");
 
   public static final String MIN_REVISION = "Muster-Min-Revision";
@@ -154,16 +154,19 @@ public final class Headers {
    * only selects event streams.
    */
   public static void hideAccept(RoutingContext context) {
-    MultiMap headers = context.request().headers();
-    String accept = headers.get(HttpHeaderNames.ACCEPT);
-    if (accept != null) {
-      headers.remove(HttpHeaderNames.ACCEPT);
-      // A stream never ends, so HEAD returns the headers of the plain response.
-      if (context.request().method() != HttpMethod.HEAD
-          && accept.trim().toLowerCase(Locale.ROOT).startsWith("text/event-stream")) {
-        context.put(WANTS_EVENTS, true);
-      }
+    if (acceptsEvents(context.request())) {
+      context.put(WANTS_EVENTS, true);
     }
+    context.request().headers().remove(HttpHeaderNames.ACCEPT);
+  }
+
+  /** Like {@link #wantsEvents}, before {@link #hideAccept}. */
+  public static boolean acceptsEvents(HttpServerRequest request) {
+    String accept = request.getHeader(HttpHeaderNames.ACCEPT);
+    // A stream never ends, so HEAD returns the headers of the plain response.
+    return accept != null
+        && request.method() != HttpMethod.HEAD
+        && accept.trim().regionMatches(true, 0, EVENTS, 0, EVENTS.length());
   }
 
   /** Returns whether Accept lists server-sent events first. */

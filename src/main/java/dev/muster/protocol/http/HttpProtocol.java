@@ -54,6 +54,14 @@ public interface HttpProtocol {
    */
   Uni<Supplier<Identity>> credentials(RoutingContext context);
 
+  /**
+   * Returns whether {@link #dispatch} serves the request itself, so that it can take the {@link
+   * DirectEntry}. The request has not been validated yet.
+   */
+  default boolean isDirect(HttpServerRequest request) {
+    return false;
+  }
+
   /** Passes an authenticated request to its handler. */
   default void dispatch(RoutingContext context) {
     context.next();

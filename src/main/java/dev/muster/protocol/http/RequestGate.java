@@ -85,13 +85,20 @@ public class RequestGate {
     filters.register(RequestGate::dropAuthFailureHandler, QUARKUS_AUTHENTICATION_PRIORITY);
   }
 
-  void register(@Observes Router router) {
+  void handleFailures(@Observes Router router) {
     router.errorHandler(
         400, context -> reject(context, RequestChecks.malformedRequestError(context.request())));
     router.route().order(-PRIORITY).failureHandler(this::routingFailed);
   }
 
-  private void filter(RoutingContext context) {
+  /** Returns whether the request's protocol serves it without a router. */
+  boolean isDirect(HttpServerRequest request) {
+    HttpProtocol protocol = request.uri().startsWith("/") ? ownerOf(request.path()) : null;
+    return protocol != null && protocol.isDirect(request);
+  }
+
+  /** Rejects a request, or passes it to its protocol or to the router's next handler. */
+  void filter(RoutingContext context) {
     HttpServerRequest request = context.request();
     if (HttpResultWriter.isClosing(request)) {
       return; // After a framing error, this may be leftover bytes of the rejected body.
@@ -204,11 +211,14 @@ public class RequestGate {
 
   /** Finds the protocol by the path as it will be routed, or else as it was sent. */
   private @Nullable HttpProtocol protocolOf(RoutingContext context) {
-    for (String path : List.of(normalizedPath(context), String.valueOf(context.request().path()))) {
-      for (HttpProtocol protocol : protocols) {
-        if (protocol.owns(path)) {
-          return protocol;
-        }
+    HttpProtocol protocol = ownerOf(normalizedPath(context));
+    return protocol != null ? protocol : ownerOf(String.valueOf(context.request().path()));
+  }
+
+  private @Nullable HttpProtocol ownerOf(String path) {
+    for (HttpProtocol protocol : protocols) {
+      if (protocol.owns(path)) {
+        return protocol;
       }
     }
     return null;

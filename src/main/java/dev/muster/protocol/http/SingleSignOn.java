@@ -5,6 +5,7 @@ import dev.muster.error.ErrorCode;
 import dev.muster.error.MusterException;
 import dev.muster.service.access.AuthenticationService;
 import dev.muster.store.replicated.ClusterClock;
+import io.netty.handler.codec.http.HttpHeaderNames;
 import io.quarkus.oidc.runtime.OidcAuthenticationMechanism;
 import io.quarkus.security.AuthenticationException;
 import io.quarkus.security.AuthenticationFailedException;
@@ -13,6 +14,7 @@ import io.quarkus.security.identity.SecurityIdentity;
 import io.quarkus.vertx.http.runtime.security.ChallengeData;
 import io.smallrye.mutiny.Uni;
 import io.vertx.core.http.Cookie;
+import io.vertx.core.http.HttpServerRequest;
 import io.vertx.ext.web.RoutingContext;
 import jakarta.inject.Singleton;
 import java.util.List;
@@ -78,6 +80,12 @@ public class SingleSignOn {
 
   boolean isProviderToken(String bearerToken) {
     return enabled && bearerToken.startsWith(AuthenticationService.JWT_PREFIX);
+  }
+
+  /** Returns whether the Authorization header could hold a token of the provider. */
+  boolean mayHaveProviderToken(HttpServerRequest request) {
+    String header = enabled ? request.getHeader(HttpHeaderNames.AUTHORIZATION) : null;
+    return header != null && header.contains(AuthenticationService.JWT_PREFIX);
   }
 
   boolean hasSession(RoutingContext context) {

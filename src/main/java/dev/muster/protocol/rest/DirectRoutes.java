@@ -4,8 +4,9 @@ import static dev.muster.service.Workers.resumeOnEventLoop;
 
 import dev.muster.protocol.http.Headers;
 import dev.muster.protocol.http.HttpResult;
-import dev.muster.protocol.http.HttpResultWriter;
+import dev.muster.protocol.http.Numbers;
 import dev.muster.protocol.http.RequestGate;
+import dev.muster.protocol.http.RequestPath;
 import dev.muster.protocol.rest.binding.AllowParam;
 import dev.muster.protocol.rest.binding.Attribution;
 import dev.muster.protocol.rest.binding.DirectWriteParams;
@@ -22,62 +23,102 @@ import dev.muster.protocol.rest.config.ConfigItemResource;
 import dev.muster.protocol.rest.config.ConfigItemResource.MetadataParams;
 import dev.muster.protocol.rest.config.ItemPath;
 import dev.muster.protocol.rest.config.PollResource;
+import dev.muster.protocol.rest.config.delivery.ReportBatchResource;
+import dev.muster.protocol.rest.config.delivery.ReportBatchResource.ReportsBody;
 import dev.muster.protocol.rest.config.delivery.ReportsResource;
+import dev.muster.protocol.rest.config.delivery.RestartsResource;
+import dev.muster.protocol.rest.config.delivery.RestartsResource.RestartConsent;
 import dev.muster.protocol.rest.config.effective.EffectiveResource;
+import dev.muster.protocol.rest.discovery.InstanceBody;
 import dev.muster.protocol.rest.discovery.InstancesResource;
+import dev.muster.protocol.rest.discovery.InstancesResource.Heartbeat;
 import dev.muster.protocol.rest.discovery.InstancesResource.InstancePath;
 import dev.muster.service.Versioned;
-import io.quarkus.vertx.http.runtime.filters.Filters;
-import io.quarkus.vertx.http.runtime.security.QuarkusHttpUser;
+import io.netty.handler.codec.http.HttpHeaderNames;
+import io.quarkus.vertx.http.runtime.VertxHttpConfig;
 import io.smallrye.mutiny.Uni;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.impl.ContextInternal;
 import io.vertx.ext.web.RoutingContext;
-import jakarta.enterprise.event.Observes;
 import jakarta.inject.Singleton;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
+import java.util.Set;
 import java.util.function.Function;
-import java.util.function.Supplier;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Calls the resource methods of the most frequent requests without JAX-RS. That saves a third of a
- * read's time and of a waiting poll's memory. Streams, and requests whose URL matches no pattern
- * below, go through JAX-RS to the same methods.
+ * read's time and of a waiting poll's memory. Streams, and requests that match no route below, go
+ * through JAX-RS to the same methods.
  */
 @Singleton
 class DirectRoutes {
-  /** Runs after Quarkus' CORS and authorization filters. */
-  private static final int PRIORITY = 99;
+  private static final String CONSISTENCY = "consistency=";
+  private static final String REVISION = "revision=";
 
-  private static final String NAME = "([^/%?;]+)";
-  private static final String NAMESPACE = "/api/v1/namespaces/" + NAME;
-  private static final String ITEM = "/api/v1/namespaces/([^/%?]+)/configs/([^%?]+)";
-  private static final String READ = ITEM + "(?:\\?consistency=(local|linearizable))?";
-  private static final String EFFECTIVE = NAMESPACE + "/effective/" + NAME + "(?:\\?.*)?";
-  private static final String LEASE =
-      NAMESPACE + "/services/" + NAME + "/instances/" + NAME + "/lease";
-  private static final String REPORT = NAMESPACE + "/reports/([^%?;]+)\\?revision=([1-9]\\d{0,17})";
+  private static final Predicate<String> NO_QUERY = String::isEmpty;
+  private static final Predicate<String> ANY_QUERY = query -> true;
+  private static final Predicate<String> READ_QUERY =
+      Set.of("", CONSISTENCY + "local", CONSISTENCY + "linearizable")::contains;
 
-  /** The pattern's first group is the namespace. {@link RequestGate} has validated the path. */
-  private record Route(Endpoint endpoint, Pattern uri, Function<Matcher, Uni<HttpResult>> call) {}
+  /** A resource method, the raw queries for which it is called directly, and that call. */
+  record Route(
+      Endpoint endpoint, Predicate<String> queries, Function<Arguments, Uni<HttpResult>> call) {}
+
+  /**
+   * The arguments of a resource method.
+   *
+   * @param path the decoded segments, of which the first three are {@code api/v1/namespaces}
+   */
+  private record Arguments(HttpServerRequest request, List<String> path, @Nullable Object body) {
+    String namespace() {
+      return path.get(3);
+    }
+
+    ItemPath item() {
+      return new ItemPath(namespace(), name(path.size()));
+    }
+
+    /** Returns the name that starts after the namespace's collection, and ends before a segment. */
+    String name(int end) {
+      return end == 6 ? path.get(5) : String.join("/", path.subList(5, end));
+    }
+
+    InstancePath instance() {
+      return new InstancePath(namespace(), path.get(5), path.get(7));
+    }
+
+    PollParams poll() {
+      String query = query(request);
+      return new PollParams(query.isEmpty() ? null : query.substring(CONSISTENCY.length()));
+    }
+
+    <T> T body(Class<T> type) {
+      return type.cast(Objects.requireNonNull(body));
+    }
+  }
 
   private final List<Route> routes = new ArrayList<>();
-  private final RestProtocol protocol;
   private final Endpoints endpoints;
 
+  /** Quarkus applies its authorization policies on the way to JAX-RS. */
+  private final boolean hasPolicies;
+
   DirectRoutes(
-      RestProtocol protocol,
+      VertxHttpConfig config,
       Endpoints endpoints,
       ConfigItemResource items,
       EffectiveResource effective,
       WatchableEndpoints watchable,
       PollResource polls,
       InstancesResource instances,
-      ReportsResource reports) {
-    this.protocol = protocol;
+      ReportsResource reports,
+      ReportBatchResource batches,
+      RestartsResource restarts) {
+    this.hasPolicies = !config.auth().permissions().isEmpty();
     this.endpoints = endpoints;
     var charset = new CharsetParam(null);
     var metadata = new MetadataParams(null, null, null, null);
@@ -85,32 +126,62 @@ class DirectRoutes {
         new DirectWriteParams(
             new PublicationParams(new Attribution(null, null), new AllowParam(null), null), null);
     var noStream = new StreamParams(null);
-    add(items, "get", READ, uri -> items.get(item(uri), null, null, null, poll(uri), noStream));
-    add(items, "put", ITEM, uri -> json(items.put(item(uri), charset, metadata, publication)));
-    add(effective, "get", EFFECTIVE, uri -> onEventLoop(watchable.get(uri.group())));
-    add(polls, "poll", "/api/v1/()poll", uri -> polls.poll(new ReadParams(null)));
-    add(instances, "renew", LEASE, uri -> onEventLoop(instances.renew(instance(uri), null)));
+    var local = new ReadParams(null);
+    add(polls, "poll", NO_QUERY, in -> polls.poll(local));
+    add(
+        instances,
+        "renew",
+        NO_QUERY,
+        in -> onEventLoop(instances.renew(in.instance(), (Heartbeat) in.body)));
+    add(
+        instances,
+        "register",
+        NO_QUERY,
+        in -> onEventLoop(instances.register(in.instance(), in.body(InstanceBody.class))));
     add(
         reports,
         "put",
-        REPORT,
-        uri -> json(reports.put(item(uri), Long.valueOf(uri.group(3)), null, false)));
+        query -> revision(query) > 0,
+        in -> json(reports.put(in.item(), revision(query(in.request)), null, false)));
+    add(
+        batches,
+        "post",
+        NO_QUERY,
+        in -> json(batches.post(in.namespace(), in.body(ReportsBody.class))));
+    add(
+        restarts,
+        "consent",
+        NO_QUERY,
+        in ->
+            json(
+                restarts.consent(
+                    in.namespace(), in.name(in.path.size() - 1), in.body(RestartConsent.class))));
+    add(effective, "get", ANY_QUERY, in -> onEventLoop(watchable.get(in.request.uri())));
+    add(
+        items,
+        "get",
+        READ_QUERY,
+        in -> items.get(in.item(), null, null, null, in.poll(), noStream));
+    add(items, "put", NO_QUERY, in -> json(items.put(in.item(), charset, metadata, publication)));
   }
 
-  private void add(Object bean, String name, String uri, Function<Matcher, Uni<HttpResult>> call) {
-    routes.add(new Route(endpoints.of(bean, name), Pattern.compile(uri), call));
+  private void add(
+      Object resource,
+      String method,
+      Predicate<String> queries,
+      Function<Arguments, Uni<HttpResult>> call) {
+    routes.add(new Route(endpoints.of(resource, method), queries, call));
   }
 
-  private static ItemPath item(Matcher uri) {
-    return new ItemPath(uri.group(1), uri.group(2));
+  private static String query(HttpServerRequest request) {
+    return Objects.requireNonNullElse(request.query(), "");
   }
 
-  private static InstancePath instance(Matcher uri) {
-    return new InstancePath(uri.group(1), uri.group(2), uri.group(3));
-  }
-
-  private static PollParams poll(Matcher uri) {
-    return new PollParams(uri.group(3));
+  /** Returns the revision if the query has nothing else, and otherwise -1. */
+  private static long revision(String query) {
+    return query.startsWith(REVISION)
+        ? Numbers.parseNonNegative(query.substring(REVISION.length()))
+        : -1;
   }
 
   private static Uni<HttpResult> json(Uni<? extends Versioned<?>> write) {
@@ -123,34 +194,34 @@ class DirectRoutes {
     return result.emitOn(task -> loop.emit(task, Runnable::run));
   }
 
-  void register(@Observes Filters filters) {
-    filters.register(this::route, PRIORITY);
-  }
-
-  private void route(RoutingContext context) {
-    HttpServerRequest request = context.request();
+  /**
+   * Returns the request's route, or null if JAX-RS must serve it. That includes a browser's request
+   * with an Origin, to which Quarkus applies its CORS settings.
+   */
+  @Nullable Route find(HttpServerRequest request) {
+    if (hasPolicies
+        || !request.uri().startsWith("/")
+        || request.headers().contains(HttpHeaderNames.ORIGIN)
+        || Headers.acceptsEvents(request)) {
+      return null;
+    }
     for (Route route : routes) {
-      Endpoint endpoint = route.endpoint;
-      if (endpoint.httpMethod().equals(request.method().name())
-          && (endpoint.body() == null || "0".equals(request.getHeader("Content-Length")))) {
-        Matcher uri = route.uri.matcher(request.uri());
-        if (uri.matches() && !Headers.wantsEvents(context)) {
-          serve(context, route, uri);
-          return;
-        }
+      if (route.endpoint.httpMethod().equals(request.method().name())
+          && route.endpoint.matches(request.path())) {
+        return route.queries.test(query(request)) ? route : null;
       }
     }
-    context.next();
+    return null;
   }
 
-  private void serve(RoutingContext context, Route route, Matcher uri) {
+  /** Calls the route's resource method. {@link RequestGate} has validated the path. */
+  static Uni<HttpResult> call(Route route, RoutingContext context) {
     RequestGate.tagMetrics(route.endpoint.template());
-    // Only Quarkus' authorization filter reads it, and a long poll would retain it.
-    context.remove(QuarkusHttpUser.DEFERRED_IDENTITY_KEY);
-    Supplier<Uni<? extends HttpResult>> result =
-        () ->
-            RequestBinder.invoke(
-                route.endpoint, context, uri.group(1), () -> route.call.apply(uri));
-    HttpResultWriter.write(context, protocol, Uni.createFrom().deferred(result));
+    List<String> path = RequestPath.of(context).segments();
+    return RequestBinder.invoke(
+        route.endpoint,
+        context,
+        path.size() > 3 ? path.get(3) : null,
+        body -> route.call.apply(new Arguments(context.request(), path, body)));
   }
 }

@@ -48,8 +48,10 @@ public class RestProtocol implements HttpProtocol {
 
   private final Endpoints endpoints;
   private final Authenticator authenticator;
+  private final DirectRoutes direct;
 
-  RestProtocol(Endpoints endpoints, Authenticator authenticator) {
+  RestProtocol(Endpoints endpoints, Authenticator authenticator, DirectRoutes direct) {
+    this.direct = direct;
     this.endpoints = endpoints;
     this.authenticator = authenticator;
   }
@@ -106,16 +108,32 @@ public class RestProtocol implements HttpProtocol {
   }
 
   @Override
+  public boolean isDirect(HttpServerRequest request) {
+    return direct.find(request) != null;
+  }
+
+  @Override
   public void dispatch(RoutingContext context) {
-    if (context.request().method() != HttpMethod.OPTIONS) {
-      if (ClusterHeaders.namesCluster(context.request()) && isRead(context.request())) {
-        HttpCalls.call(context).markLeavesCutOffNode();
-      }
-      Headers.hideAccept(context);
-      context.next();
+    HttpServerRequest request = context.request();
+    if (request.method() == HttpMethod.OPTIONS) {
+      listMethods(context);
       return;
     }
-    // Handles OPTIONS here, because JAX-RS would list the methods of the whole resource class.
+    if (ClusterHeaders.namesCluster(request) && isRead(request)) {
+      HttpCalls.call(context).markLeavesCutOffNode();
+    }
+    DirectRoutes.Route route = direct.find(request);
+    if (route == null) {
+      Headers.hideAccept(context);
+      context.next();
+    } else {
+      HttpResultWriter.write(
+          context, this, Uni.createFrom().deferred(() -> DirectRoutes.call(route, context)));
+    }
+  }
+
+  /** Answers OPTIONS, for which JAX-RS would list the methods of the whole resource class. */
+  private void listMethods(RoutingContext context) {
     Set<String> allowed = endpoints.methodsAt(context.request().path());
     if (allowed.isEmpty()) {
       throw unmatched(context.request());

@@ -68,7 +68,7 @@ public class UnreadableRequestsTest {
             new TrustedProxies(List.of()),
             new ReplicaStatus(new LocalStore(), System::nanoTime));
     gate.register(filters);
-    gate.register(router);
+    gate.handleFailures(router);
     router.route().order(-1).handler(filters.getFilters().get(0).getHandler());
     router.route("/unclaimed").handler(context -> context.response().end("reached"));
     router.route("/ping").handler(context -> context.response().end("pong"));

@@ -15,6 +15,7 @@ import dev.muster.service.namespace.DefaultNamespaces;
 import dev.muster.store.namespace.NamespaceNodes;
 import io.quarkus.runtime.configuration.ConfigurationException;
 import io.smallrye.mutiny.Uni;
+import io.vertx.core.http.HttpServerRequest;
 import io.vertx.ext.web.RoutingContext;
 import jakarta.inject.Singleton;
 import java.nio.charset.StandardCharsets;
@@ -132,6 +133,11 @@ public abstract class HttpAdapter implements HttpProtocol {
     }
     int end = path.indexOf('/', NAMESPACED.length());
     return end > NAMESPACED.length() && path.startsWith(basePath, end) ? end : -1;
+  }
+
+  @Override
+  public final boolean isDirect(HttpServerRequest request) {
+    return true;
   }
 
   @Override

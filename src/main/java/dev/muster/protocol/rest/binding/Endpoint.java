@@ -16,8 +16,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import org.jboss.resteasy.reactive.RestQuery;
 import org.jspecify.annotations.Nullable;
 
@@ -27,10 +25,15 @@ public final class Endpoint {
   private final String httpMethod;
   private final String template;
 
-  /** The template up to its first variable. It rules out most paths faster than the pattern. */
-  private final String prefix;
+  /** The text of the template before, between and after its variables. */
+  private final String[] literals;
 
-  private final Pattern path;
+  /** Whether the last variable may have several segments, like {@code {item:.+}}. */
+  private final boolean isMultiSegment;
+
+  /** Whether the last variable may be empty, like {@code {path:.*}}. */
+  private final boolean mayBeEmpty;
+
   private final Map<String, QueryParameter> query = new HashMap<>();
   private final Set<ApiHeader> headers = EnumSet.noneOf(ApiHeader.class);
   private @Nullable Body body;
@@ -42,8 +45,9 @@ public final class Endpoint {
     this.method = method;
     this.httpMethod = httpMethod;
     this.template = templateOf(method);
-    this.prefix = template.replaceFirst("/\\{.*", "");
-    this.path = pathPattern(template);
+    this.literals = template.split("\\{[^}]*}", -1);
+    this.mayBeEmpty = template.endsWith(".*}");
+    this.isMultiSegment = mayBeEmpty || template.contains(".+}");
     addHeaders(method);
     for (Parameter parameter : method.getParameters()) {
       if (parameter.getType().isRecord() && !parameter.isAnnotationPresent(BeanParam.class)) {
@@ -92,22 +96,39 @@ public final class Endpoint {
     }
   }
 
-  /** Compiles a template. A multi-segment variable, like {@code {item:.+}}, is its only group. */
-  private static Pattern pathPattern(String template) {
-    return Pattern.compile(
-        template.replaceAll("\\{\\w+}", "[^/]+").replaceAll("\\{\\w+: ?([^}]+)}", "($1)"));
-  }
-
-  boolean matches(String rawPath) {
-    // A multi-segment variable may be empty.
-    return rawPath.startsWith(prefix)
-        && (path.matcher(rawPath).matches() || path.matcher(rawPath + "/").matches());
+  /** Returns whether the template matches a path. */
+  public boolean matches(String rawPath) {
+    return lastVariableStart(rawPath) >= 0 || (mayBeEmpty && lastVariableStart(rawPath + "/") >= 0);
   }
 
   /** Returns where the multi-segment variable starts in the path, or -1 if there is none. */
   int multiSegmentStart(String rawPath) {
-    Matcher matcher = path.matcher(rawPath);
-    return matcher.groupCount() > 0 && matcher.matches() ? matcher.start(1) : -1;
+    return isMultiSegment ? lastVariableStart(rawPath) : -1;
+  }
+
+  /** Returns where the last variable starts, 0 without variables, or -1 if the path differs. */
+  private int lastVariableStart(String path) {
+    if (!path.startsWith(literals[0])) {
+      return -1;
+    }
+    int start = 0;
+    int end = literals[0].length();
+    for (int i = 1; i < literals.length; i++) {
+      boolean isLast = i == literals.length - 1;
+      start = end;
+      end = isLast && isMultiSegment ? path.length() - literals[i].length() : segmentEnd(path, start);
+      int lengthMin = isLast && mayBeEmpty ? 0 : 1;
+      if (end - start < lengthMin || !path.startsWith(literals[i], end)) {
+        return -1;
+      }
+      end += literals[i].length();
+    }
+    return end == path.length() ? start : -1;
+  }
+
+  private static int segmentEnd(String path, int start) {
+    int slash = path.indexOf('/', start);
+    return slash < 0 ? path.length() : slash;
   }
 
   public String template() {

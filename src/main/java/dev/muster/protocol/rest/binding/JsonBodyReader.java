@@ -56,16 +56,16 @@ public class JsonBodyReader implements ServerMessageBodyReader<Record> {
   static Uni<Void> prefetch(
       Endpoint.Body body, ContainerRequestContext request, RoutingContext context) {
     request.setEntityStream(InputStream.nullInputStream());
+    return read(body, context).invoke(value -> context.put(BODY, value)).replaceWithVoid();
+  }
+
+  /** Reads and validates a body. The result is null if an optional body is missing. */
+  static Uni<?> read(Endpoint.Body body, RoutingContext context) {
     Uni<?> decoded =
         body.required()
             ? Bodies.json(context, body.type(), body.maxBytes())
             : Bodies.optionalJson(context, body.type());
-    return decoded
-        .invoke(value -> {
-          requireFields(value, "");
-          context.put(BODY, value);
-        })
-        .replaceWithVoid();
+    return decoded.invoke(value -> requireFields(value, ""));
   }
 
   /** Fails with {@link ErrorCode#MISSING_FIELD} if a decoded value lacks a required field. */

@@ -1,5 +1,6 @@
 package dev.muster.protocol.rest.binding;
 
+import dev.muster.protocol.http.Bodies;
 import dev.muster.protocol.http.ClientHeaders;
 import dev.muster.protocol.http.HttpCalls;
 import dev.muster.protocol.http.Query;
@@ -11,6 +12,7 @@ import jakarta.ws.rs.container.ContainerRequestContext;
 import jakarta.ws.rs.container.ResourceInfo;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jboss.resteasy.reactive.server.ServerRequestFilter;
 import org.jspecify.annotations.Nullable;
@@ -46,13 +48,26 @@ public class RequestBinder {
   }
 
   /**
-   * Calls a resource method for a request that bypasses JAX-RS, after validating its headers. The
-   * caller binds the parameters, and the endpoint must not have a JSON body.
+   * Calls a resource method for a request that bypasses JAX-RS, after validating its headers and
+   * reading its JSON body. The caller binds the other parameters.
+   *
+   * @param method receives the body, or null if there is none
    */
-  public static <T> T invoke(
-      Endpoint endpoint, RoutingContext context, String namespace, Supplier<T> method) {
+  public static <T> Uni<T> invoke(
+      Endpoint endpoint,
+      RoutingContext context,
+      @Nullable String namespace,
+      Function<@Nullable Object, Uni<T>> method) {
     bindHeaders(endpoint.headers(), context, () -> namespace);
-    return CurrentRequest.during(context, null, method);
+    Endpoint.Body body = endpoint.body();
+    return body == null || (!body.required() && Bodies.isAbsent(context.request()))
+        ? call(context, method, null)
+        : JsonBodyReader.read(body, context).flatMap(value -> call(context, method, value));
+  }
+
+  private static <T> T call(
+      RoutingContext context, Function<@Nullable Object, T> method, @Nullable Object body) {
+    return CurrentRequest.during(context, null, () -> method.apply(body));
   }
 
   /** Returns the validated query of a routed request. */

@@ -12,9 +12,11 @@ import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Compares the direct route with JAX-RS, which serves a path that has an encoded character. */
+/** Compares the direct route with JAX-RS, which serves a request that has an Origin. */
 @QuarkusTest
 class DirectRoutesTest {
+  private static final String VIA_JAX_RS = "\r\nOrigin: http://localhost";
+
   @Inject MeterRegistry registry;
 
   @ParameterizedTest
@@ -25,6 +27,10 @@ class DirectRoutesTest {
           200 | GET | a/b+c                          | Accept-Encoding: gzip
           200 | GET | a/b+c?consistency=linearizable | Muster-Client: cart
           200 | GET | a/b+c                          | Accept: image/png
+          200 | GET | a%2Fb%2Bc                      | Accept: */*
+          200 | GET | %61/b+c                        | Accept: */*
+          400 | GET | a//b+c                         | Accept: */*
+          400 | GET | a/../a/b+c                     | Accept: */*
           304 | GET | a/b+c                          | If-None-Match: "REVISION"
           404 | GET | a/missing                      | Accept-Encoding: gzip
           304 | GET | a/b+c                          | If-None-Match: *
@@ -48,7 +54,7 @@ class DirectRoutesTest {
 
     String direct = send(method, items + item, sent);
     assertTrue(direct.startsWith("HTTP/1.1 " + status), direct);
-    assertEquals(send(method, items + "%61" + item.substring(1), sent), direct);
+    assertEquals(send(method, items + item, sent + VIA_JAX_RS), direct);
     assertEquals(
         List.of("/api/v1/namespaces/{namespace}/configs/{item:.+}"),
         registry.find("http.server.requests").timers().stream()
@@ -70,8 +76,39 @@ class DirectRoutesTest {
     String direct = send("PUT", namespace + path, "Muster-Client: cart");
 
     assertTrue(direct.startsWith("HTTP/1.1 " + status), direct);
-    assertEquals(
-        send("PUT", namespace + path.replace("/a/", "/%61/"), "Muster-Client: cart"), direct);
+    assertEquals(send("PUT", namespace + path, "Muster-Client: cart" + VIA_JAX_RS), direct);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          200 | PUT  | services/a/instances/x%3A1       | {"address":"10.0.0.7","port":1,"ttlSeconds":600}
+          400 | PUT  | services/a/instances/x%3A1       | {"address":"10.0.0.7","colour":1}
+          400 | PUT  | services/a/instances/x%3A1       | ''
+          400 | PUT  | services/a/instances/x+1         | {"address":"10.0.0.7","port":1}
+          200 | PUT  | services/a/instances/x:1/lease   | ''
+          200 | PUT  | services/a/instances/x%3A1/lease | {"status":"pass"}
+          400 | PUT  | services/a/instances/x%3A1/lease | {"status":"well"}
+          200 | POST | reports                          | {"reports":[{"name":"none","revision":1}]}
+          400 | POST | reports                          | {"reports":[{"revision":1}]}
+          400 | POST | reports                          | {"reports":[]}
+          400 | POST | reports                          | {
+          400 | PUT  | restarts/a/b/consent             | {"run":[]}
+          """)
+  void readsBodiesLikeJaxRs(int status, String method, String path, String body)
+      throws IOException {
+    String namespace = Http.API + "/namespaces/" + Http.createNamespace() + "/";
+    String headers = "Muster-Client: cart\r\nContent-Type: application/json";
+    String instance = "{\"address\":\"10.0.0.7\",\"port\":1,\"ttlSeconds\":600}";
+    String created = send("PUT", namespace + "services/a/instances/x:1", headers, instance);
+    assertTrue(created.startsWith("HTTP/1.1 201"), created);
+
+    String direct = send(method, namespace + path, headers, body);
+
+    assertTrue(direct.startsWith("HTTP/1.1 " + status), direct);
+    assertEquals(send(method, namespace + path, headers + VIA_JAX_RS, body), direct);
   }
 
   @ParameterizedTest
@@ -98,14 +135,18 @@ class DirectRoutesTest {
     String direct = send("GET", namespace + "/effective/app" + query, header);
 
     assertTrue(direct.startsWith("HTTP/1.1 " + status), direct);
-    assertEquals(send("GET", namespace + "/effective/%61pp" + query, header), direct);
+    assertEquals(send("GET", namespace + "/effective/app" + query, header + VIA_JAX_RS), direct);
+  }
+
+  private static String send(String method, String path, String header) throws IOException {
+    return send(method, path, header, method.equals("PUT") && path.contains("/configs/") ? "text" : "");
   }
 
   /**
    * Returns the response without the date and the store's revision, which advance by themselves.
    */
-  private static String send(String method, String path, String header) throws IOException {
-    String body = method.equals("PUT") && path.contains("/configs/") ? "text" : "";
+  private static String send(String method, String path, String header, String body)
+      throws IOException {
     return Http.sendRaw(
             "%s %s HTTP/1.1\r\nHost: localhost\r\nConnection: close\r\n".formatted(method, path)
                 + "%s\r\nContent-Length: %d\r\n\r\n%s".formatted(header, body.length(), body))
