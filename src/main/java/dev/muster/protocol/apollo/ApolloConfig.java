@@ -17,8 +17,9 @@ public interface ApolloConfig extends AdapterConfig {
   Optional<List<URI>> advertisedUrls();
 
   /**
-   * How long a long poll waits for a change, from 1 to 60 seconds. Apollo's server waits for 60.
+   * How long a long poll waits for a change, from 1 to 60 seconds. Apollo's server waits for 60,
+   * which is when proxies such as nginx give up by default.
    */
-  @WithDefault("60s")
+  @WithDefault("55s")
   Duration pollTimeout();
 }

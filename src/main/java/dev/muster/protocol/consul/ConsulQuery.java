@@ -5,7 +5,6 @@ import dev.muster.error.ErrorCode;
 import dev.muster.error.MusterException;
 import dev.muster.protocol.http.HttpResult;
 import dev.muster.protocol.http.adapter.Exchange;
-import dev.muster.service.RequestLimits;
 import dev.muster.service.Versioned;
 import dev.muster.service.Workers;
 import dev.muster.service.cluster.ReplicaStatus;
@@ -30,9 +29,10 @@ public record ConsulQuery(
     long index,
     Duration timeout) {
   /**
-   * Longer waits end early, before the connection's idle timeout. Clients then repeat the query.
+   * Longer waits end early, before the 60 seconds after which proxies such as nginx give up by
+   * default. Clients then repeat the query.
    */
-  private static final Duration WAIT_MAX = Duration.ofSeconds(RequestLimits.WAIT_SECONDS_MAX);
+  private static final Duration WAIT_MAX = Duration.ofSeconds(55);
 
   private static final AsciiString INDEX = AsciiString.cached("X-Consul-Index");
   private static final AsciiString KNOWN_LEADER = AsciiString.cached("X-Consul-KnownLeader");
@@ -52,7 +52,12 @@ public record ConsulQuery(
         staleMax,
         exchange.has("consistent"),
         index < 0 ? Long.MAX_VALUE : index,
-        wait.isZero() || wait.compareTo(WAIT_MAX) > 0 ? WAIT_MAX : wait);
+        timeout(wait));
+  }
+
+  /** Returns how long a query waits, given its {@code wait}, which is zero if it has none. */
+  static Duration timeout(Duration wait) {
+    return wait.isZero() || wait.compareTo(WAIT_MAX) > 0 ? WAIT_MAX : wait;
   }
 
   private static boolean isWithin(Duration staleMax, Duration staleness) {

@@ -14,6 +14,7 @@ import io.quarkus.test.junit.QuarkusTest;
 import io.restassured.RestAssured;
 import io.restassured.path.json.JsonPath;
 import io.restassured.response.Response;
+import jakarta.inject.Inject;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.net.URLEncoder;
@@ -34,6 +35,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 class ApolloAdapterTest {
   private static final String ITEM = "cart/application.properties";
   private static final String CONFIGS = "configs/cart/eu/application";
+
+  @Inject ApolloConfig config;
 
   private String namespace;
 
@@ -241,6 +244,11 @@ class ApolloAdapterTest {
         .then()
         .statusCode(400)
         .body("message", containsString("parameter"));
+  }
+
+  @Test
+  void aPollEndsBeforeAProxysDefaultTimeout() {
+    assertEquals(Duration.ofSeconds(55), config.pollTimeout());
   }
 
   @ParameterizedTest

@@ -18,6 +18,8 @@ import java.lang.reflect.Proxy;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class ConsulQueryTest {
   private static final long VERSION = 10;
@@ -41,6 +43,13 @@ class ConsulQueryTest {
                           ? state
                           : new ClusterStatus("a", leader, 1, 0, 0, 0, 0, true, MEMBERS)),
           () -> nanos);
+
+  @ParameterizedTest
+  @CsvSource({"0, 55", "1, 1", "55, 55", "60, 55", "300, 55"})
+  void aWaitEndsBeforeAProxysDefaultTimeout(long requestedSeconds, long seconds) {
+    assertEquals(
+        Duration.ofSeconds(seconds), ConsulQuery.timeout(Duration.ofSeconds(requestedSeconds)));
+  }
 
   @Test
   void aStaleQueryReportsTheTimeWithoutALeader() {
