@@ -35,12 +35,12 @@ public class BatchPollService {
 
   BatchPollService(
       BlockingQueries queries,
-      ReplicatedStore store,
+      
       Views views,
       SecretAccess secrets,
       DeliveryTracker tracker) {
     this.queries = queries;
-    this.shared = new PolledItems.Shared(store, views, secrets, tracker);
+    this.shared = new PolledItems.Shared(views, secrets, tracker);
   }
 
   /** An item that differs from the caller's copy. */

@@ -1,5 +1,8 @@
 package dev.muster.service.config;
 
+import dev.muster.service.watch.Inputs;
+import dev.muster.service.watch.Trigger;
+import org.jspecify.annotations.Nullable;
 import dev.muster.config.effective.layer.RepositoryLayout;
 import dev.muster.config.effective.search.Footprint;
 import dev.muster.config.item.Configs;
@@ -43,7 +46,7 @@ public class ItemWatches {
   }
 
   /** Some names of one namespace. Immutable. */
-  public final class Names {
+  public final class Names implements Inputs {
     private final String namespace;
     private final Set<Long> keys;
 
@@ -57,9 +60,19 @@ public class ItemWatches {
       return index.lastChange(keys);
     }
 
-    /** Completes when one of them has changed after a revision. */
-    public CompletableFuture<?> watch(long afterRevision) {
-      return index.watch(keys, afterRevision);
+    @Override
+    public void watch(ReplicatedStore store, Trigger trigger, long afterRevision) {
+      trigger.on(index.watch(keys, afterRevision));
+    }
+
+    @Override
+    public boolean equals(@Nullable Object other) {
+      return other instanceof Names names && keys.equals(names.keys);
+    }
+
+    @Override
+    public int hashCode() {
+      return keys.hashCode();
     }
 
     public boolean includes(String item) {

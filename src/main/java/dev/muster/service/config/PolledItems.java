@@ -1,5 +1,6 @@
 package dev.muster.service.config;
 
+import dev.muster.service.watch.Inputs;
 import java.util.function.Supplier;
 import dev.muster.access.AccessNodes;
 import dev.muster.access.permission.TreeAddresses;
@@ -56,8 +57,7 @@ final class PolledItems implements StateQuery<Changes> {
   private static final int ENVELOPE_BYTES = 64;
 
   /** What the polls on one node share. */
-  record Shared(
-      ReplicatedStore store, Views views, SecretAccess secrets, DeliveryTracker tracker) {}
+  record Shared(Views views, SecretAccess secrets, DeliveryTracker tracker) {}
 
   /**
    * What a poll asks for.
@@ -80,6 +80,7 @@ final class PolledItems implements StateQuery<Changes> {
   private @Nullable Caller authorized;
 
   private long authorizedRevision;
+ private List<Path> labels = List.of();
 
   PolledItems(Shared node, Call call, Request request) {
     this.node = node;
@@ -104,8 +105,9 @@ final class PolledItems implements StateQuery<Changes> {
     if (request.subscribes) {
       subscription.open(() -> node.tracker.poll(call, "", list));
     }
-    State view = state;
-    for (Path label : labels(state)) {
+    labels = labels(state);
+ State view = state;
+ for (Path label : labels) {
       view = LabelView.of(view, label.name());
     }
     List<Difference> found = list.differences(view, call.caller().recipient());
@@ -137,20 +139,40 @@ final class PolledItems implements StateQuery<Changes> {
   }
 
   @Override
-  public void watch(Trigger trigger, long afterRevision) {
-    for (WatchPoint point : watchPoints()) {
-      if (point.scope() == Scope.SUBTREE && !Rollouts.isRolloutPath(point.path())) {
-        trigger.on(node.store, point, afterRevision, list::isAffectedBy);
-      } else {
-        trigger.on(node.store, point, afterRevision);
+  public List<WatchPoint> dependencies() {
+    return labels.stream().map(WatchPoint::node).toList();
+  }
+
+  @Override
+  public Inputs furtherInputs() {
+    return new Items(list);
+  }
+
+  /** The items of a list. Lists that share their paths are equal, whatever their revisions are. */
+  private record Items(Watchlist list) implements Inputs {
+    @Override
+    public void watch(ReplicatedStore store, Trigger trigger, long afterRevision) {
+      for (WatchPoint point : watchPoints(list)) {
+        if (point.scope() == Scope.SUBTREE && !Rollouts.isRolloutPath(point.path())) {
+          trigger.on(store, point, afterRevision, list::isAffectedBy);
+        } else {
+          trigger.on(store, point, afterRevision);
+        }
       }
     }
-    for (Path label : labels(node.store.local())) {
-      trigger.on(node.store, WatchPoint.node(label), afterRevision);
+
+    @Override
+    public boolean equals(@Nullable Object other) {
+      return other instanceof Items items && list.pathsIdentity() == items.list.pathsIdentity();
+    }
+
+    @Override
+    public int hashCode() {
+      return System.identityHashCode(list.pathsIdentity());
     }
   }
 
-  private List<WatchPoint> watchPoints() {
+  private static List<WatchPoint> watchPoints(Watchlist list) {
     if (list.size() <= RequestLimits.POLL_PATHS_MAX) {
       return list.items().stream()
           .flatMap(path ->
@@ -169,7 +191,7 @@ final class PolledItems implements StateQuery<Changes> {
 
   @Override
   public int weight() {
-    return Math.max(1, watchPoints().size() / 4);
+    return Math.max(1, watchPoints(list).size() / 4);
   }
 
   @Override

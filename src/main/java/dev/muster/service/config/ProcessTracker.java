@@ -1,5 +1,6 @@
 package dev.muster.service.config;
 
+import java.util.stream.IntStream;
 import dev.muster.access.permission.Verb;
 import dev.muster.config.application.process.ContestedNames;
 import dev.muster.config.application.process.Credential;
@@ -192,36 +193,27 @@ public class ProcessTracker {
    * upgrade or a start from its cache.
    */
   void holds(Call call, WatchTargets targets) {
-    if (targets.isPrefix() || targets.size() == 0) {
-      return;
+    if (!targets.isPrefix()) {
+      targets.namespaces().forEach(namespace -> holds(call, namespace, targets));
     }
-    String namespace = Path.trusted(targets.path(0)).segment(1);
+  }
+
+  private void holds(Call call, String namespace, WatchTargets targets) {
     Identity identity = identify(call, namespace, call.application());
     if (identity == null) {
       return;
     }
-    for (String each : targets.namespaces()) {
-      Identity holder =
-          each.equals(namespace) ? identity : identify(call, each, call.application());
-      if (holder != null) {
-        recorder.markHeard(each, holder);
-      }
-    }
+    recorder.markHeard(namespace, identity);
     if (recorder.isKnown(namespace, identity.client())) {
       recorder.recordCredential(namespace, ownership.restrict(namespace, identity, false));
       return;
     }
-    // One more than fit, so that the record shows that it is partial.
-    for (int i = 0; i < Math.min(targets.size(), ProcessLimits.READINGS_MAX + 1); i++) {
-      if (targets.revision(i) > 0) {
-        Path path = Path.trusted(targets.path(i));
-        Reading reading = Reading.ofItem(Configs.name(path), targets.revision(i));
-        Identity reader = identify(call, path.segment(1), call.application());
-        if (reader != null) {
-          record(path.segment(1), reader, reading, false);
-        }
-      }
-    }
+    String folder = NamespaceNodes.configs(namespace) + "/";
+    IntStream.range(0, targets.size())
+        .filter(i -> targets.revision(i) > 0 && targets.path(i).startsWith(folder))
+        .limit(ProcessLimits.READINGS_MAX + 1) // The record then shows that it is partial.
+        .mapToObj(i -> Reading.ofItem(Configs.name(Path.trusted(targets.path(i))), targets.revision(i)))
+        .forEach(reading -> record(namespace, identity, reading, false));
   }
 
   /** Records that the caller has reported on an item, which it may have read in any way. */

@@ -1,5 +1,7 @@
 package dev.muster.service.watch;
 
+import com.github.benmanes.caffeine.cache.Cache;
+import com.github.benmanes.caffeine.cache.Caffeine;
 import java.util.List;
 import dev.muster.error.ErrorCode;
 import dev.muster.error.MusterException;
@@ -36,6 +38,10 @@ public class BlockingQueries {
   private final SharedReads reads;
   private final SharedBuilds<State> builds;
   private final PollWorkers pollWorkers = new PollWorkers(POOL);
+  /** The views without a result, for as long as a watch refers to them. */
+  private final Cache<Inputs, View> byInputs =
+      Caffeine.newBuilder().executor(Runnable::run).weakValues().build();
+
   private final Map<EventLoop, LoopTasks> loopTasks = new ConcurrentHashMap<>();
 
   public BlockingQueries(ReplicatedStore store, WaitingCalls waiting, Vertx vertx) {
@@ -170,6 +176,11 @@ public class BlockingQueries {
         .with("wanted", revision)
         .with("actual", actual)
         .header("Retry-After", "1");
+  }
+
+  /** Returns the view in which the watches with these inputs wait, if their results differ. */
+  View waitingFor(Inputs inputs) {
+    return byInputs.get(inputs, first -> new View());
   }
 
   Executor tasksOf(EventLoop eventLoop) {

@@ -28,8 +28,10 @@ public interface StateQuery<T> {
     return List.of();
   }
 
-  /** Watches the inputs of the last observation that no {@link WatchPoint} describes. */
-  default void watch(Trigger trigger, long afterRevision) {}
+  /** Returns the inputs of the last observation that no {@link WatchPoint} describes, or null. */
+  default @Nullable Inputs furtherInputs() {
+    return null;
+  }
 
   /** Returns how many waiting calls the query counts as. */
   default int weight() {

@@ -20,7 +20,7 @@ public final class Trigger extends TrackedFuture<Boolean> {
   
 
   public void on(CompletableFuture<?> watch) {
-    follow(watch, any -> complete(true));
+    follow(watch, any -> fire());
   }
 
   /** Fires at any change to a part of the tree after a revision. */
@@ -40,8 +40,8 @@ public final class Trigger extends TrackedFuture<Boolean> {
           if (changes instanceof Changes.Batch batch && !isRelevant.test(batch)) {
             on(store, point, batch.upTo(), isRelevant);
           } else {
-            complete(true);
-          }
+ fire();
+ }
         });
   }
 
@@ -55,14 +55,20 @@ public final class Trigger extends TrackedFuture<Boolean> {
         watch.handle((value, failure) -> {
           if (failure == null) {
             handler.accept(value);
-          } else {
-            completeExceptionally(failure);
+          } else if (!watch.isCancelled()) {
+ completeExceptionally(failure);
           }
           return value;
         });
     if (isDone()) {
       watch.cancel(false);
     }
+  }
+
+  /** Cancels first, so that nothing is still watched when a woken request responds. */
+  private void fire() {
+    onDone();
+    complete(true);
   }
 
   @Override

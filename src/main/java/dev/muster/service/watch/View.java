@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  * One result of a query, and the watches that wait for it to change. Thread-safe.
  *
  * <p>All callers that get the same result use the same view, which they find in {@link Views}. The
- * view watches the store once for all of them. A result that is not shared has a view of its own.
+ * view watches the store once for all of them. Callers whose results differ still share a view, without a body, if their {@link Inputs} are equal.
  */
 public class View {
   /** The encoded result, for as long as {@link Views} or a response holds it. */
@@ -22,7 +22,7 @@ public class View {
   /** Null while no watch waits. Guarded by this. */
   private @Nullable Waiting waiting;
 
-  private record Waiting(Trigger trigger, Set<Watch<?>> watches) {}
+  private record Waiting(Trigger trigger, long afterRevision, Set<Watch<?>> watches) {}
 
   /** Estimates the memory of this view, without its body. */
   protected int weightBytes() {
@@ -48,20 +48,24 @@ public class View {
     return digest != null;
   }
 
-  /** Wakes a watch once, when the result may have changed. The first watch sets the trigger. */
-  final void add(Watch<?> watch) {
+  /** Wakes a watch once, when its inputs may have changed. The first watch sets the trigger. */
+  final void add(Watch<?> watch, long afterRevision) {
     Waiting group;
+    boolean isFirst;
     synchronized (this) {
-      if (waiting != null) {
-        waiting.watches.add(watch);
-        return;
+      isFirst = waiting == null;
+      if (waiting == null) {
+        waiting = new Waiting(new Trigger(), afterRevision, new LinkedHashSet<>());
       }
-      group = new Waiting(new Trigger(), new LinkedHashSet<>());
+      group = waiting;
       group.watches.add(watch);
-      waiting = group;
     }
-    var _ = group.trigger.handle((changed, failure) -> wake(group, failure));
-    watch.watchInputs(group.trigger);
+    if (isFirst) {
+      var _ = group.trigger.handle((changed, failure) -> wake(group, failure));
+      watch.watchInputs(group.trigger);
+    } else if (afterRevision < group.afterRevision) {
+      watch.wake(null); // The trigger does not cover the revisions in between.
+    }
   }
 
   /** Stops waiting for a watch. The last one cancels the trigger. */

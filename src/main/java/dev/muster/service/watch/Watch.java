@@ -210,27 +210,28 @@ public final class Watch<T> {
     }
   }
 
-  /** Waits in the view of the latest comparison, unless the watch waits already. */
+  /**
+   * Waits for a change after the latest comparison, unless the watch waits already. If its result
+   * is not shared, it waits with the other watches that have the same inputs.
+   */
   void await() {
     if (waitingIn == null) {
-      waitingIn = view != null ? view : new View();
-      waitingIn.add(this);
+      waitingIn = view != null ? view : queries().waitingFor(inputs());
+      waitingIn.add(this, revision);
     }
   }
 
   /** Makes a view's trigger fire at the first change after the latest comparison. */
   void watchInputs(Trigger trigger) {
-    ReplicatedStore store = Objects.requireNonNull(poll).queries().store();
-    List<WatchPoint> dependencies = query.dependencies();
-    if (!point.isNone()) {
-      trigger.on(store, point, revision);
-    }
-    dependencies.forEach(each -> trigger.on(store, each, revision));
-    query.watch(trigger, revision);
-    // An absent node gets no event when its namespace is deleted, so watch its nearest ancestor.
-    if (existingDepth < point.path().depth()) {
-      trigger.on(store, WatchPoint.node(point.path().ancestor(existingDepth)), revision);
-    }
+    inputs().watch(queries().store(), trigger, revision);
+  }
+
+  private Inputs inputs() {
+    return new Inputs.All(point, existingDepth, query.dependencies(), query.furtherInputs());
+  }
+
+  private BlockingQueries queries() {
+    return Objects.requireNonNull(poll).queries();
   }
 
   /** Makes the watch due, or fails its poll if the store cannot watch. Runs on any thread. */

@@ -1,5 +1,6 @@
 package dev.muster.protocol.rest;
 
+import java.util.stream.Stream;
 import static io.restassured.RestAssured.given;
 import static org.hamcrest.Matchers.equalTo;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -108,6 +109,25 @@ class LongPollsTest extends LongPollTestBase {
     Http.put(namespace, "b", "one");
     Http.put(namespace, "a/y", "one");
     assertTrue(await(poll).body().contains("\"a/y\""));
+  }
+
+  @Test
+  void pollsOfOneItemWatchTheStoreOnceAndOutliveTheFirstOfThem() throws Exception {
+    String namespace = Http.createNamespace();
+    long revision = Http.put(namespace, "x", "one");
+    var first = poll(Http.itemPath(namespace, "x"), revision, 50);
+    awaitWaitingCalls(1);
+    var others = Stream.generate(() -> poll(Http.itemPath(namespace, "x"), revision, 50)).limit(5).toList();
+    awaitWaitingCalls(6);
+    assertEquals(2, store.waitingWatches(), "the item and its rollout");
+
+    first.cancel(true);
+    awaitWaitingCalls(5);
+    Http.put(namespace, "x", "two");
+
+    for (var poll : others) {
+      assertEquals("two", await(poll).body());
+    }
   }
 
   @Test

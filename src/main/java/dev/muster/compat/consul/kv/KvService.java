@@ -1,5 +1,6 @@
 package dev.muster.compat.consul.kv;
 
+import dev.muster.service.watch.Inputs;
 import dev.muster.service.watch.Trigger;
 import dev.muster.access.permission.Verb;
 import dev.muster.compat.consul.kv.KvOperation.KvVerb;
@@ -357,8 +358,8 @@ public class KvService {
           }
 
           @Override
-          public void watch(Trigger trigger, long afterRevision) {
- trigger.on(watches.rolloutsBelow(nearestFolder).watch(afterRevision));
+          public Inputs furtherInputs() {
+ return watches.rolloutsBelow(nearestFolder);
           }
 
           @Override

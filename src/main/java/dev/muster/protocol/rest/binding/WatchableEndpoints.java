@@ -1,5 +1,6 @@
 package dev.muster.protocol.rest.binding;
 
+import java.util.function.Function;
 import dev.muster.service.watch.Read;
 import dev.muster.protocol.http.Headers;
 import java.lang.reflect.Method;
@@ -95,17 +96,20 @@ public class WatchableEndpoints {
   }
 
   /**
-   * Returns the read of a watch. Throws if the watch is invalid.
-   *
-   * @param text the percent-encoded path below {@code /api/v1/}, with the query
+   * Returns the function that gives the read of a request's watch, and throws if the watch is
+   * invalid. It takes the percent-encoded path below {@code /api/v1/}, with the query.
    */
-  public Read<byte[]> bind(RoutingContext context, String text) {
+  public Function<String, Read<byte[]>> reads(RoutingContext context) {
+    Preference preference = Preference.of(context);
+    return text -> read(context, preference, text);
+  }
+
+  private Read<byte[]> read(RoutingContext context, Preference preference, String text) {
     Target target = targets.get(text, this::bind);
     if (target.setsConsistency) {
       throw MusterException.invalidParameter(Query.CONSISTENCY, "belongs in the poll's own URL");
     }
-    return target.reads.computeIfAbsent(
-        Preference.of(context),
+    return target.reads.computeIfAbsent(preference,
         first ->
             CurrentRequest.during(context, target.entry, () -> target.route.read(target.arguments)));
   }

@@ -1,5 +1,7 @@
 package dev.muster.protocol.rest.config;
 
+import java.util.function.Function;
+import dev.muster.service.watch.Read;
 import dev.muster.format.json.Json;
 import dev.muster.service.watch.BatchPoll;
 import java.util.ArrayList;
@@ -112,8 +114,9 @@ public class PollResource {
       SortedMap<dev.muster.store.core.Path, Long> known,
       ReadOptions options) {
     List<BatchPoll.Entry> watches = new ArrayList<>();
-    for (PollBody.Watch watch : body.validWatches()) {
-      watches.add(new BatchPoll.Entry(() -> watchable.bind(context, watch.path()), watch.etags()));
+    Function<String, Read<byte[]>> reads = watchable.reads(context);
+ for (PollBody.Watch watch : body.validWatches()) {
+ watches.add(new BatchPoll.Entry(() -> reads.apply(watch.path()), watch.etags()));
     }
     var items =
         new BatchPollService.Items(known, Objects.requireNonNullElse(body.content(), false), Json::encode);

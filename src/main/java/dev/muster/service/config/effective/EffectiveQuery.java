@@ -1,5 +1,6 @@
 package dev.muster.service.config.effective;
 
+import dev.muster.service.watch.Inputs;
 import java.util.function.Function;
 import java.util.Set;
 import dev.muster.config.effective.layer.EffectiveException;
@@ -75,8 +76,8 @@ final class EffectiveQuery<T> implements StateQuery<T> {
   }
 
   @Override
-  public void watch(Trigger trigger, long afterRevision) {
-    trigger.on(Objects.requireNonNull(held).names.watch(afterRevision));
+  public Inputs furtherInputs() {
+ return Objects.requireNonNull(held).names;
   }
 
   @Override
@@ -92,12 +93,23 @@ final class EffectiveQuery<T> implements StateQuery<T> {
     Recipient caller = recipient(state);
     Encoding encoding = read.encoding().get();
     Observation<T> shared = findShared(caller, encoding);
-    if (shared != null) {
-      return shared;
+    EffectiveView outdated = held;
+    if (shared != null || outdated == null) {
+      return shared != null ? shared : searchInline(caller, encoding);
     }
+    // The event loops wake a view's watches at the same time. To wait for the first one's search
+    // takes no longer than to repeat it.
+    synchronized (outdated.successorLock) {
+      shared = findShared(caller, encoding);
+      return shared != null ? shared : searchInline(caller, encoding);
+    }
+  }
+
+  /** Returns null if the search or the merge is slow, or fails. */
+  private @Nullable Observation<T> searchInline(Recipient caller, Encoding encoding) {
     try {
       var search = new SearchTrace(caller, item -> {});
-      Layers layers = node.configs.tryLayersInline(state, query.client(), search);
+      Layers layers = node.configs.tryLayersInline(caller.state(), query.client(), search);
       if (layers == null || !layers.withheld().isEmpty()) {
         return null;
       }

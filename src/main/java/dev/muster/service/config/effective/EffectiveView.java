@@ -49,6 +49,9 @@ final class EffectiveView extends View {
   /** The version at the time of the search. The body may contain it. */
   final long bodyVersion;
 
+  /** Held while an event loop searches for the view that replaces this one. */
+  final Object successorLock = new Object();
+
   /** What the search has asked about its caller, with the answers. */
   private final List<Right> rights = new ArrayList<>();
 

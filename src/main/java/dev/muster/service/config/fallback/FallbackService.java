@@ -1,5 +1,6 @@
 package dev.muster.service.config.fallback;
 
+import dev.muster.service.watch.Inputs;
 import dev.muster.service.watch.Trigger;
 import dev.muster.service.watch.LateSubscription;
 import dev.muster.access.permission.Verb;
@@ -181,8 +182,8 @@ public class FallbackService {
     }
 
     @Override
-    public void watch(Trigger trigger, long afterRevision) {
- trigger.on(Objects.requireNonNull(names).watch(afterRevision));
+    public Inputs furtherInputs() {
+ return Objects.requireNonNull(names);
     }
 
     @Override

@@ -1,5 +1,7 @@
 package dev.muster.protocol.rest.config;
 
+import java.util.stream.Stream;
+import dev.muster.config.ProcessNodes;
 import static dev.muster.protocol.rest.config.BatchPollRequests.awaitResponse;
 import static dev.muster.protocol.rest.config.BatchPollRequests.body;
 import static dev.muster.protocol.rest.config.BatchPollRequests.poll;
@@ -38,6 +40,26 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Tests what wakes a waiting batch poll, and that it releases its watches. */
 @QuarkusTest
 class BatchPollsTest extends LongPollTestBase {
+  @Test
+  void aProcessThatStartsFromItsCacheIsRecordedInEachNamespace() {
+    List<String> namespaces = Stream.of(Http.createNamespace(), Http.createNamespace()).sorted().toList();
+    String[] items =
+        namespaces.stream().map(each -> polledItem(each, "x", Http.put(each, "x", "1"))).toArray(String[]::new);
+    String known = namespaces.getFirst();
+    given().header("Muster-Client", "cached").get(Http.itemPath(known, "x")).then().statusCode(200);
+    Await.until("it has one record", () -> ProcessNodes.isRunning(store.local(), known, "cached"));
+
+    given()
+        .header("Muster-Client", "cached")
+        .contentType("application/json")
+        .body(body(items))
+        .post(BatchPollRequests.POLL)
+        .then()
+        .statusCode(200);
+
+    Await.until("it has both", () -> ProcessNodes.isRunning(store.local(), namespaces.getLast(), "cached"));
+  }
+
   @Test
   void shortListWatchesEachItem() throws Exception {
     String namespace = Http.createNamespace();

@@ -172,10 +172,11 @@ class PollWatchesTest extends LongPollTestBase {
   }
 
   @Test
-  void anUnchangedWatchOutlivesAMinimalPollAndWakesTheNext() throws Exception {
+  void anUnchangedWatchEndsWithItsPollAndWakesTheNext() throws Exception {
     long known = etag(INSTANCES);
     JsonPath first = awaitResponse(pollMinimal(watch(INSTANCES, known), watch(EFFECTIVE, null)));
-    assertEquals(Map.of("status", 304, "etag", (int) known), first.getMap("watches[0]"));
+    assertEquals(304, first.getInt("watches[0].status"));
+    assertEquals(known, first.getLong("watches[0].etag"));
 
     var next = pollMinimal(watch(INSTANCES, known), watch(EFFECTIVE, etag(EFFECTIVE)));
     awaitWaitingCalls(3);
@@ -184,9 +185,7 @@ class PollWatchesTest extends LongPollTestBase {
     JsonPath second = awaitResponse(next);
     assertEquals(List.of(200, 304), second.getList("watches.status"));
     assertEquals(List.of("a", "b"), second.getList("watches[0].body.instances.id"));
-    Await.that("the unclaimed wait ends")
-        .atMost(Duration.ofSeconds(30))
-        .until(() -> watchers.count() == 0);
+    assertEquals(0, watchers.count());
   }
 
   @Test
@@ -234,9 +233,9 @@ class PollWatchesTest extends LongPollTestBase {
             .toArray(String[]::new);
     List<Integer> statuses = poll(watches(large)).extract().path("watches.status");
     assertEquals(Set.of(200, 429), Set.copyOf(statuses));
-    assertEquals(4, Collections.frequency(statuses, 200));
+    assertEquals(6, Collections.frequency(statuses, 200));
 
-    // A cached result is not slow, but counts with its size of 0.8 MiB.
+    // A shared result counts with its size of 0.8 MiB too.
     given().get(Http.API + "/" + target("effective/large0?as=flat")).then().statusCode(200);
     statuses =
         poll(watches(

@@ -234,7 +234,7 @@ final class WatchFixture implements AutoCloseable {
         if (found.isUnchanged()) {
           view = found.view();
  var next = new Trigger();
- poll.watch(next, state.revision());
+ poll.furtherInputs().watch(store, next, state.revision());
  trigger = next;
         } else {
           held = found.value().get();
