@@ -66,6 +66,10 @@ final class Fleet implements AutoCloseable {
   /** Is also set if a heartbeat has revived the instance before its removal. */
   volatile boolean hasLeaseExpired;
 
+  /** Counts the processes that get a new list of instances, while a benchmark changes them all. */
+  volatile @Nullable CountDownLatch instanceChange;
+
+
   /** Retries and heartbeats wait for this, so that they take no CPU time from a starting server. */
   volatile CompletableFuture<?> serverUp = CompletableFuture.completedFuture(null);
 
@@ -101,6 +105,16 @@ final class Fleet implements AutoCloseable {
   }
 
   /** Returns the latch that each process counts down when it gets a version of the shared file. */
+  /** All processes register before any watches, so only an expired lease is an unexpected change. */
+  void onInstancesChanged() {
+    CountDownLatch expected = instanceChange;
+    if (expected == null) {
+      hasLeaseExpired = true;
+    } else {
+      expected.countDown();
+    }
+  }
+
   CountDownLatch delivery(int version) {
     return delivery(version, processes.size());
   }

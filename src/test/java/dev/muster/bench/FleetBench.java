@@ -1,5 +1,6 @@
 package dev.muster.bench;
 
+import java.util.concurrent.CountDownLatch;
 import java.io.IOException;
 import dev.muster.bench.FleetServer.Subject;
 import io.netty.util.ResourceLeakDetector;
@@ -98,6 +99,7 @@ public final class FleetBench {
     measure("Start", fleet::start);
     measurePublishes(size);
     add("Resident memory, MiB", (double) (Jvm.residentBytes(server.node.pid()) >> 20));
+    measureInstanceChanges(size);
     measureHeap(Integer.getInteger("bench.publishes", 0));
     if (!Boolean.getBoolean("bench.no-restart")) {
       measureRestart();
@@ -153,6 +155,28 @@ public final class FleetBench {
     profile("stop", "Idle");
     add("CPU per idle second, ms", idleCores * 1_000);
     add("CPU per publish above idle, ms", cpuPerPublish - idleCores * millisPerPublish);
+  }
+
+  /** Adds an instance to every service, so that every process gets a new list once. */
+  private void measureInstanceChanges(int size) throws Exception {
+    profile("start", "Instances");
+    long allocated = allocatedBytes();
+    double cpu = server.cpuMillis();
+    for (int round = 0; round < 2; round++) {
+      var delivered = new CountDownLatch(size);
+      fleet.instanceChange = delivered;
+      for (int application = 0; application < Fleet.APPLICATIONS; application++) {
+        server.addInstance(application, round);
+      }
+      if (!delivered.await(1, TimeUnit.MINUTES)) {
+        throw new AssertionError("Some processes lack the new instance", fleet.failure);
+      }
+      settle();
+    }
+    fleet.instanceChange = null;
+    add("CPU per change of all services, ms", (server.cpuMillis() - cpu) / 2);
+    addAllocation("Allocated per process and change of its service, KB", allocated, 2.0 * size);
+    profile("stop", "Instances");
   }
 
   private double idleCores() throws InterruptedException {

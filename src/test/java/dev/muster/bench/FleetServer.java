@@ -240,6 +240,21 @@ final class FleetServer implements AutoCloseable {
     }
   }
 
+  /** Adds an instance without a lease to an application's service. */
+  void addInstance(int application, int number) throws IOException {
+    String service = "app-" + application;
+    String id = service + "-extra-" + number;
+    if (subject.usesJavaClient()) {
+      sendJson(
+          "PUT",
+          NAMESPACE + "/services/" + service + "/instances/" + id,
+          Map.of("address", "127.0.0.1", "port", 80, "ephemeral", false));
+    } else {
+      var instance = Map.of("ID", id, "Service", service, "Port", 80);
+      sendJson("PUT", "/v1/catalog/register", Map.of("Node", id, "Address", "127.0.0.1", "Service", instance));
+    }
+  }
+
   void deleteSecret() throws IOException {
     send("DELETE", NAMESPACE + "/configs/" + SECRET, "").expect(200);
   }

@@ -301,9 +301,10 @@ final class JavaClientProcess extends LeaseHolder {
     }
   }
 
-  /** All processes register before any watches, so only an expired lease changes a service. */
   private void onService(long etag) {
-    fleet.hasLeaseExpired |= serviceEtag != 0 && serviceEtag != etag;
+    if (serviceEtag != 0 && serviceEtag != etag) {
+      fleet.onInstancesChanged();
+    }
     serviceEtag = etag;
   }
 
