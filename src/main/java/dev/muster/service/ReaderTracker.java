@@ -17,7 +17,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Records the reads of other products' clients, many of which never subscribe, so that the client
- * list shows them and drains wait for them. Plain reads of the REST API are not recorded.
+ * list shows them and drains wait for them. A plain REST lookup of a service only makes its client
+ * a consumer, and other plain REST reads are not recorded.
  */
 @Singleton
 public class ReaderTracker {
@@ -62,6 +63,7 @@ public class ReaderTracker {
   public <T> Uni<Versioned<T>> trackInstances(
       Call call, String path, boolean waits, Supplier<Uni<Versioned<T>>> read) {
     if (!isTracked(call)) {
+      registry.recordLookup(call.client(), path);
       return read.get();
     }
     // A drain that starts while the response is built must already find the client.

@@ -1,23 +1,20 @@
 package dev.muster.subscription;
 
-import dev.muster.store.core.Path;
 import dev.muster.subscription.ClientSummary.ClientFilter;
 import dev.muster.subscription.ClientSummary.LastSeen;
 import dev.muster.subscription.ClientSummary.TargetType;
 import dev.muster.subscription.ClientSummary.Watch;
-import dev.muster.subscription.ReaderTable.Read;
-import dev.muster.subscription.ReaderTable.Target;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
-/** Groups this node's subscribers, listeners and readers by client. */
+/** Summarizes the watches of each of this node's clients. */
 final class ClientScan {
   /** A service subscriber that has been disconnected for this long is not listed. */
   private static final long IDLE_MILLIS_MAX = 5_000;
@@ -34,14 +31,21 @@ final class ClientScan {
     this.view = view;
   }
 
-  /** Lists the matching clients, most out of date first. */
+  /**
+   * Lists the matching clients, most out of date first.
+   *
+   * @param connections the clients that are listed for an open connection, even without a watch
+   */
   static SubscriptionListing<ClientSummary> clients(
-      SubscriptionRegistry registry, RevisionView view, ClientFilter filter) {
+      ClientTable table, List<ClientIdentity> connections, RevisionView view, ClientFilter filter) {
     ClientScan scan = new ClientScan(view, filter.scope());
-    registry.listeners.entries.forEach(scan::addListener);
-    registry.forEachSubscriber(scan::addSubscriber);
-    registry.readers.clients.forEach(scan::addReader);
-    registry.connections.get().forEach(scan::addConnection);
+    // A read is added after the watches that can cover it.
+    table.states(Role.LISTED, any -> true).stream()
+        .sorted(
+            Comparator.comparing(WatchState::role)
+                .thenComparing(watch -> watch.type() != TargetType.PREFIX))
+        .forEach(scan::add);
+    connections.forEach(scan::addConnection);
     List<Group> matches =
         scan.groups.values().stream()
             .filter(group -> filter.matches(group.summary(List.of())))
@@ -53,136 +57,87 @@ final class ClientScan {
             .limit(filter.limit())
             .map(group -> group.summary(scan.sample(group)))
             .toList();
-    return SubscriptionListing.ofNode(clients, matches.size(), 0, registry.untrackedClients());
+    return SubscriptionListing.ofNode(clients, matches.size(), 0, table.untracked(Role.LISTED));
   }
 
-  private void addListener(ListenerEntry entry) {
-    Group group = addRequest(entry.status(0, view), scope.count(entry.targets));
-    group.listeners.add(entry);
-    long[] current = entry.isWaitingBatch() ? new long[0] : currentRevisions(entry.targets);
-    for (int i = 0; i < current.length; i++) {
-      if (entry.isBehind(i, current[i], view) && scope.includes(entry.targets, i)) {
-        group.addBehind(entry.heldRevision(i));
-      }
+  private void add(WatchState watch) {
+    int visible = scope.isAll() ? watch.targets().size() : (int) visible(watch).count();
+    boolean isGone =
+        watch.role() == Role.SUBSCRIBER
+            && !watch.connected()
+            && watch.idleMillis() >= IDLE_MILLIS_MAX;
+    if (visible == 0 || isGone) {
+      return;
     }
-  }
-
-  private void addSubscriber(Path service, SubscriberStatus status) {
-    if ((status.connected() || status.idleMillis() < IDLE_MILLIS_MAX)
-        && scope.includes(TargetType.SERVICE, service.toString())) {
-      Group group = addRequest(status, 1);
-      long current = view.serviceRevision(service);
-      long held = Math.max(0, status.heldRevision());
-      if (held < current) {
-        group.addBehind(held);
-      }
-      group.watches.add(
-          new Watch(TargetType.SERVICE, service.toString(), held, current, held < current));
+    SubscriberStatus status = watch.status(0, view.node());
+    Group group = groups.computeIfAbsent(watch.identity().key(), key -> new Group(status));
+    if (watch.role() == Role.READER && group.covers(watch)) {
+      return;
     }
-  }
-
-  /** Adds a client's reads, except those that its subscriptions or its reads of a prefix cover. */
-  private void addReader(ClientIdentity identity, Map<Target, Read> reads) {
-    Group known = groups.get(identity.key());
-    List<WatchTargets> covered = new ArrayList<>();
-    Set<String> services = new HashSet<>();
-    if (known != null) {
-      known.listeners.forEach(entry -> covered.add(entry.targets));
-      known.watches.forEach(watch -> services.add(watch.path()));
+    group.watches.add(watch);
+    group.watching += visible;
+    // A plain read says less about a client than its open poll or stream.
+    if (watch.role() != Role.READER || status.connected() || !group.connected) {
+      group.addRequest(status);
     }
-    reads.keySet().stream()
-        .filter(target ->
-            target.type() == TargetType.PREFIX && scope.includes(target.type(), target.path()))
-        .forEach(target -> covered.add(WatchTargets.prefix(target.path(), 0)));
-    reads.forEach((target, read) -> {
-      boolean isCovered =
-          target.type() == TargetType.ITEM
-              ? covered.stream().anyMatch(targets -> targets.indexOf(target.path()) >= 0)
-              : services.contains(target.path());
-      if (!isCovered && scope.includes(target.type(), target.path())) {
-        addRead(target, read.status(identity, view), read.hasMoved);
-      }
-    });
-  }
-
-  private void addRead(Target target, SubscriberStatus status, boolean hasMoved) {
-    Group group = groups.computeIfAbsent(status.identity().key(), key -> new Group(status));
-    group.watching++;
-    group.connected |= status.connected();
-    group.latest = group.latest.newer(status);
-    long current = view.revision(target.type(), target.path());
-    long held = Math.max(0, status.sent());
-    // A waiting request would have returned if its target had changed.
-    boolean isBehind =
-        !status.connected()
-            && !hasMoved
-            && held < current
-            && !(target.type() == TargetType.ITEM && view.isCanary(target.path(), held));
-    if (isBehind) {
-      group.addBehind(held);
-    }
-    group.watches.add(new Watch(target.type(), target.path(), held, current, isBehind));
+    behind(watch).forEach(i -> group.addBehind(watch.heldRevision(i)));
   }
 
   private void addConnection(ClientIdentity identity) {
     long none = SubscriberStatus.NONE;
-    addRequest(
-        new SubscriberStatus(identity, WatchKind.STREAM, "", none, none, true, 0, view.node()), 0);
+    var open =
+        new SubscriberStatus(identity, WatchKind.STREAM, "", none, none, true, 0, view.node());
+    groups.computeIfAbsent(identity.key(), key -> new Group(open)).addRequest(open);
   }
 
-  private Group addRequest(SubscriberStatus status, int targets) {
-    Group group = groups.computeIfAbsent(status.identity().key(), key -> new Group(status));
-    group.watching += targets;
-    group.connected |= status.connected();
-    group.latest = status.idleMillis() < group.latest.idleMillis() ? status : group.latest;
-    return group;
+  /** Returns the indexes of the targets that the caller may see. */
+  private IntStream visible(WatchState watch) {
+    WatchTargets targets = watch.targets();
+    return IntStream.range(0, targets.size())
+        .filter(i -> scope.includes(watch.type(), targets.path(i)));
   }
 
-  private long[] currentRevisions(WatchTargets targets) {
-    long[] current = revisions.get(targets.sharedPaths());
-    if (current == null) {
-      current = new long[targets.size()];
-      Arrays.setAll(current, i -> view.configRevision(targets.path(i), targets.isPrefix()));
-      if (targets.isBatch()) {
-        revisions.put(targets.sharedPaths(), current);
-      }
+  /** Returns the indexes of the visible targets that are out of date. */
+  private IntStream behind(WatchState watch) {
+    if (watch.isCurrent()) {
+      return IntStream.empty();
     }
-    return current;
+    WatchTargets targets = watch.targets();
+    long[] current =
+        revisions.computeIfAbsent(
+            targets.sharedPaths(),
+            paths -> {
+              long[] all = new long[targets.size()];
+              Arrays.setAll(all, i -> view.revision(watch.type(), targets.path(i)));
+              return all;
+            });
+    return visible(watch).filter(i -> watch.isBehind(i, current[i], view));
   }
 
-  /** Samples the first targets of each request, and the first that are out of date. */
+  /** Samples the listeners last, because one of them can fill the sample. */
   private List<Watch> sample(Group group) {
-    int max = SubscriberLimits.CLIENT_SAMPLE_MAX;
-    List<Watch> watches = new ArrayList<>(group.watches);
-    for (ListenerEntry entry : group.listeners) {
-      WatchTargets targets = entry.targets;
-      TargetType type = targets.isPrefix() ? TargetType.PREFIX : TargetType.ITEM;
-      long[] all = entry.isWaitingBatch() ? null : currentRevisions(targets);
-      for (int i = 0, seen = 0, behind = 0;
-          i < targets.size() && (all == null ? seen : behind) < max;
-          i++) {
-        if (!scope.includes(targets, i)) {
-          continue;
-        }
-        long current = all == null ? view.configRevision(targets.path(i), false) : all[i];
-        boolean isBehind = entry.isBehind(i, current, view);
-        behind += isBehind ? 1 : 0;
-        if (seen++ < max || isBehind) {
-          long held = Math.max(0, entry.heldRevision(i));
-          watches.add(new Watch(type, targets.path(i), held, current, isBehind));
-        }
-      }
-    }
-    return ClientSummary.sampleOf(watches.stream());
+    return ClientSummary.sampleOf(
+        group.watches.stream()
+            .sorted(Comparator.comparing(watch -> watch.role() == Role.LISTENER))
+            .flatMap(this::sample));
   }
 
-  /** The requests of one client. */
+  /** Returns the first targets of a watch, and the first that are out of date. */
+  private Stream<Watch> sample(WatchState watch) {
+    int max = SubscriberLimits.CLIENT_SAMPLE_MAX;
+    return IntStream.concat(visible(watch).limit(max), behind(watch).limit(max))
+        .distinct()
+        .mapToObj(i -> {
+          String path = watch.targets().path(i);
+          long current = view.revision(watch.type(), path);
+          boolean isBehind = watch.isBehind(i, current, view);
+          return new Watch(watch.type(), path, watch.heldRevision(i), current, isBehind);
+        });
+  }
+
+  /** The watches of one client. */
   private static final class Group {
-    final List<ListenerEntry> listeners = new ArrayList<>(1);
-
-    /** The services that the client subscribes to, and its reads. */
-    final List<Watch> watches = new ArrayList<>(0);
-
+    final List<WatchState> watches = new ArrayList<>(2);
     SubscriberStatus latest;
     boolean connected;
     int watching;
@@ -191,6 +146,20 @@ final class ClientScan {
 
     Group(SubscriberStatus first) {
       latest = first;
+    }
+
+    /** Checks whether a listener, a subscriber or a read of a prefix includes a read's target. */
+    boolean covers(WatchState read) {
+      String path = read.key().path();
+      return read.type() != TargetType.PREFIX
+          && watches.stream()
+              .takeWhile(other -> other.role() != Role.READER || other.type() == TargetType.PREFIX)
+              .anyMatch(other -> other.targets().indexOf(path) >= 0);
+    }
+
+    void addRequest(SubscriberStatus status) {
+      connected |= status.connected();
+      latest = status.idleMillis() < latest.idleMillis() ? status : latest;
     }
 
     void addBehind(long heldRevision) {

@@ -103,7 +103,7 @@ public final class ClusterSubscriptions {
    * balancer, every node would otherwise list the client with an old revision until it expires.
    */
   void announceArrivals() {
-    List<String> clients = registry.listeners.takeArrivals();
+    List<String> clients = registry.table.takeArrivals();
     for (int i = 0; i < clients.size(); i += SubscriptionCodec.ARRIVALS_PER_REQUEST) {
       int end = Math.min(clients.size(), i + SubscriptionCodec.ARRIVALS_PER_REQUEST);
       var request = SubscriptionCodec.arrivals(clients.subList(i, end));

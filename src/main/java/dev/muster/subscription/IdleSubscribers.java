@@ -13,23 +13,23 @@ import org.jspecify.annotations.Nullable;
 /**
  * Matches an anonymous poll with the entry of the same client's previous poll. Holds the idle
  * entries that share an address, user agent, kind and query, so only their revisions differ.
- * Guarded by their {@link SubscriberTable}.
+ * Guarded by their {@link Client}.
  */
 final class IdleSubscribers {
   /** Entries that confirmed everything they were sent, by the confirmed revision. */
-  private final NavigableMap<Long, Deque<SubscriberEntry>> confirmed = new TreeMap<>();
+  private final NavigableMap<Long, Deque<Subscriber>> confirmed = new TreeMap<>();
 
   /** The other entries, by the revision that they were sent. */
-  private final NavigableMap<Long, Deque<SubscriberEntry>> unconfirmed = new TreeMap<>();
+  private final NavigableMap<Long, Deque<Subscriber>> unconfirmed = new TreeMap<>();
 
-  void add(SubscriberEntry entry) {
+  void add(Subscriber entry) {
     (entry.confirmed >= entry.sent ? confirmed : unconfirmed)
         .computeIfAbsent(Math.max(entry.sent, entry.confirmed), revision -> new ArrayDeque<>())
         .add(entry);
   }
 
   /** Removes and returns the best match for a client that has a revision, or null if none fits. */
-  @Nullable SubscriberEntry take(long revision) {
+  @Nullable Subscriber take(long revision) {
     // Checked first, so that a repeated confirmation is not credited to another client.
     if (confirmed.containsKey(revision)) {
       return take(confirmed, revision);
@@ -47,8 +47,8 @@ final class IdleSubscribers {
         : null;
   }
 
-  private static SubscriberEntry take(Map<Long, Deque<SubscriberEntry>> entries, long revision) {
-    Deque<SubscriberEntry> queue = Objects.requireNonNull(entries.get(revision));
+  private static Subscriber take(Map<Long, Deque<Subscriber>> entries, long revision) {
+    Deque<Subscriber> queue = Objects.requireNonNull(entries.get(revision));
     if (queue.size() == 1) {
       entries.remove(revision);
     }
@@ -56,7 +56,7 @@ final class IdleSubscribers {
   }
 
   /** Removes the matching entries, and returns whether none are left. */
-  boolean prune(Predicate<SubscriberEntry> expired) {
+  boolean prune(Predicate<Subscriber> expired) {
     for (var entries : List.of(confirmed, unconfirmed)) {
       entries.values().removeIf(queue -> queue.removeIf(expired) && queue.isEmpty());
     }

@@ -1,5 +1,6 @@
 package dev.muster.subscription;
 
+import dev.muster.subscription.ClientSummary.TargetType;
 import dev.muster.subscription.ListenerCounts.Count;
 import dev.muster.subscription.ListenerCounts.PageRequest;
 import dev.muster.subscription.ListenerCounts.Target;
@@ -26,14 +27,14 @@ final class ListenerScan {
 
   /** Lists an item's listeners, most out of date first. */
   static SubscriptionListing<ListenerStatus> listeners(
-      ListenerTable table, RevisionView view, String item, int limit) {
-    long current = view.configRevision(item, false);
+      WatchSet listeners, RevisionView view, String item, int limit) {
+    long current = view.revision(TargetType.ITEM, item);
     IdentityHashMap<Object, Integer> indexes = new IdentityHashMap<>();
     Queue<ListenerStatus> oldest = new PriorityQueue<>(ListenerStatus.OLDEST_FIRST.reversed());
     int total = 0;
     int behind = 0;
-    for (ListenerEntry entry : table.entries) {
-      WatchTargets targets = entry.targets;
+    for (WatchState entry : listeners.states(any -> true)) {
+      WatchTargets targets = entry.targets();
       int index =
           targets.isBatch()
               ? indexes.computeIfAbsent(targets.sharedPaths(), items -> targets.indexOf(item))
@@ -43,33 +44,33 @@ final class ListenerScan {
         total++;
         behind += isBehind ? 1 : 0;
         int prefixLength = targets.isPrefix() ? targets.path(index).length() : -1;
-        oldest.add(new ListenerStatus(entry.status(index, view), isBehind, prefixLength));
+        oldest.add(new ListenerStatus(entry.status(index, view.node()), isBehind, prefixLength));
         if (oldest.size() > limit) {
           oldest.remove();
         }
       }
     }
-    return SubscriptionListing.ofNode(List.copyOf(oldest), total, behind, table.untracked.count())
+    return SubscriptionListing.ofNode(List.copyOf(oldest), total, behind, listeners.untracked())
         .first(limit, ListenerStatus.OLDEST_FIRST);
   }
 
   /** Counts the listeners of each item and prefix on a page. */
-  static ListenerCounts counts(ListenerTable table, RevisionView view, PageRequest request) {
+  static ListenerCounts counts(WatchSet listeners, RevisionView view, PageRequest request) {
     ListenerScan scan = new ListenerScan(view, request);
-    IdentityHashMap<Object, List<ListenerEntry>> byTargets = new IdentityHashMap<>();
-    for (ListenerEntry entry : table.entries) {
-      if (entry.targets.isBatch()) {
+    IdentityHashMap<Object, List<WatchState>> byTargets = new IdentityHashMap<>();
+    for (WatchState entry : listeners.states(any -> true)) {
+      if (entry.targets().isBatch()) {
         byTargets
-            .computeIfAbsent(entry.targets.sharedPaths(), items -> new ArrayList<>())
+            .computeIfAbsent(entry.targets().sharedPaths(), items -> new ArrayList<>())
             .add(entry);
       } else {
         scan.add(List.of(entry), 0);
       }
     }
-    byTargets.values().forEach(group -> scan.add(group, scan.firstIndex(group.get(0).targets)));
+    byTargets.values().forEach(group -> scan.add(group, scan.firstIndex(group.get(0).targets())));
     List<Count> page = scan.counts.values().stream().limit(request.limit()).toList();
     boolean hasMore = scan.counts.size() > page.size();
-    return new ListenerCounts(page, hasMore, table.untracked.count(), new TreeSet<>());
+    return new ListenerCounts(page, hasMore, listeners.untracked(), new TreeSet<>());
   }
 
   /** Returns the index of a batch's first item that can be on the page. */
@@ -82,10 +83,9 @@ final class ListenerScan {
   }
 
   /** Counts a group of listeners that watch the same targets. */
-  private void add(List<ListenerEntry> group, int firstIndex) {
-    List<ListenerEntry> mayBeBehind =
-        group.stream().filter(entry -> !entry.isWaitingBatch()).toList();
-    WatchTargets targets = group.get(0).targets;
+  private void add(List<WatchState> group, int firstIndex) {
+    List<WatchState> mayBeBehind = group.stream().filter(entry -> !entry.isCurrent()).toList();
+    WatchTargets targets = group.get(0).targets();
     String prefix = request.folder() + request.prefix();
     Target after = request.after();
     for (int i = firstIndex; i < targets.size() && targets.path(i).startsWith(prefix); i++) {
@@ -96,9 +96,9 @@ final class ListenerScan {
       }
       if (after == null || target.compareTo(after) > 0) {
         long current =
-            mayBeBehind.isEmpty() ? 0 : view.configRevision(targets.path(i), target.isPrefix());
+            mayBeBehind.isEmpty() ? 0 : view.revision(group.get(0).type(), targets.path(i));
         int behind = 0;
-        for (ListenerEntry entry : mayBeBehind) {
+        for (WatchState entry : mayBeBehind) {
           behind += entry.isBehind(i, current, view) ? 1 : 0;
         }
         counts.merge(target, new Count(target, group.size(), behind), Count::plus);

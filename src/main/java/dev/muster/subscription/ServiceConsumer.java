@@ -1,7 +1,6 @@
 package dev.muster.subscription;
 
 import dev.muster.store.replicated.peer.PeerCodec;
-import dev.muster.subscription.ClientSummary.TargetType;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
@@ -13,7 +12,7 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 
 /**
- * A client that subscribes to services of a namespace, or has recently read them.
+ * A client that subscribes to services of a namespace, or has recently looked them up.
  *
  * @param services their names, or {@link SubscriptionRegistry#ALL_SERVICES}
  * @param idleMillis the time since its last request, or 0 while one is open
@@ -29,35 +28,21 @@ public record ServiceConsumer(
   }
 
   /** Lists this node's consumers of the services whose paths start with a prefix. */
-  static SubscriptionListing<ServiceConsumer> scan(
-      SubscriptionRegistry registry, RevisionView view, String prefix) {
+  static SubscriptionListing<ServiceConsumer> scan(ClientTable table, String prefix) {
+    List<Role> roles = List.of(Role.values());
     Map<ClientIdentity, ServiceConsumer> found = new HashMap<>();
-    registry.forEachSubscriber((path, status) -> add(found, prefix, path.toString(), status));
-    registry.readers.clients.forEach((identity, reads) ->
-        reads.forEach((target, read) -> {
-          if (target.type() == TargetType.SERVICE) {
-            add(found, prefix, target.path(), read.status(identity, view));
-          }
-        }));
-    return SubscriptionListing.ofNode(
-        List.copyOf(found.values()), found.size(), 0, registry.untrackedClients());
-  }
-
-  private static void add(
-      Map<ClientIdentity, ServiceConsumer> found,
-      String prefix,
-      String path,
-      SubscriberStatus status) {
-    if (path.startsWith(prefix)) {
-      ServiceConsumer known = found.get(status.identity().key());
+    for (WatchState watch : table.states(roles, each -> each.key.path().startsWith(prefix))) {
+      ClientIdentity client = watch.identity().key();
+      ServiceConsumer known = found.get(client);
       SortedSet<String> services = known == null ? new TreeSet<>() : known.services;
-      services.add(path.substring(prefix.length()));
-      long idleMillis = status.connected() ? 0 : status.idleMillis();
+      services.add(watch.key().path().substring(prefix.length()));
+      long idleMillis = watch.connected() ? 0 : watch.idleMillis();
       if (known == null || idleMillis < known.idleMillis) {
-        found.put(
-            status.identity().key(), new ServiceConsumer(status.identity(), services, idleMillis));
+        found.put(client, new ServiceConsumer(watch.identity(), services, idleMillis));
       }
     }
+    return SubscriptionListing.ofNode(
+        List.copyOf(found.values()), found.size(), 0, table.untracked(roles));
   }
 
   /** Writes consumers until the size limit is reached, and counts the others as untracked. */

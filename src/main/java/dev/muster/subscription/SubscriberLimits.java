@@ -35,6 +35,9 @@ public final class SubscriberLimits {
 
   static final int READS_PER_CLIENT_MAX = 1_000;
 
+  /** The recent plain lookups, one per client and service. Less on a small heap. */
+  static final int LOOKUPS_MAX = 20_000;
+
   /** A read of a longer path is not retained. */
   static final int READ_PATH_LENGTH_MAX = 512;
 
@@ -44,7 +47,9 @@ public final class SubscriberLimits {
   /** The same for a client that reads only at startup. Its delivery records last as long. */
   static final long READ_ONCE_RETENTION_MILLIS = 24 * 60 * 60_000;
 
-  /** The memory charged for a subscriber or listener: about 500 bytes plus its strings. */
+  /**
+   * The memory charged for a subscriber or listener: about 700 bytes with its client, plus strings.
+   */
   static final long ENTRY_BYTES = 1 << 10;
 
   private SubscriberLimits() {}

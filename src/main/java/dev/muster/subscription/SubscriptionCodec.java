@@ -222,18 +222,20 @@ final class SubscriptionCodec {
       DataInputStream in, SubscriptionRegistry registry) throws IOException {
     int type = in.readUnsignedByte();
     long minRevision = in.readLong();
-    ListenerTable table = registry.listeners;
+    ClientTable table = registry.table;
+    WatchSet listeners = table.all(Role.LISTENER);
     return switch (type) {
       case ITEM -> {
         String item = in.readUTF();
         int limit = in.readInt();
         yield registry.scan(
-            minRevision, view -> encodeListeners(ListenerScan.listeners(table, view, item, limit)));
+            minRevision,
+            view -> encodeListeners(ListenerScan.listeners(listeners, view, item, limit)));
       }
       case COUNTS -> {
         var page = new PageRequest(in.readUTF(), in.readUTF(), readAfter(in), in.readInt());
         yield registry.scan(
-            minRevision, view -> encodeCounts(ListenerScan.counts(table, view, page)));
+            minRevision, view -> encodeCounts(ListenerScan.counts(listeners, view, page)));
       }
       case CLIENTS, CLIENTS_IN_SCOPE -> {
         var filter =
@@ -245,7 +247,9 @@ final class SubscriptionCodec {
                     ? WatchScope.ALL
                     : new WatchScope(readList(in, data -> Address.parse(in.readUTF()))));
         yield registry.scan(
-            minRevision, view -> encodeClients(ClientScan.clients(registry, view, filter)));
+            minRevision,
+            view ->
+                encodeClients(ClientScan.clients(table, registry.connections.get(), view, filter)));
       }
       case CONSUMERS -> {
         String prefix = in.readUTF();
@@ -254,11 +258,10 @@ final class SubscriptionCodec {
             view ->
                 PeerCodec.write(
                     VERSION,
-                    ServiceConsumer.writer(
-                        ServiceConsumer.scan(registry, view, prefix), TRUNCATE_BYTES)));
+                    ServiceConsumer.writer(ServiceConsumer.scan(table, prefix), TRUNCATE_BYTES)));
       }
       case ARRIVALS ->
-          registry.removeMoved(readList(in, data -> in.readUTF())).thenApply(done -> new byte[0]);
+          registry.markMoved(readList(in, data -> in.readUTF())).thenApply(done -> new byte[0]);
       default -> throw new IllegalArgumentException("Unknown peer request type " + type);
     };
   }

@@ -4,16 +4,18 @@ import dev.muster.concurrent.Scheduler;
 import dev.muster.store.core.Path;
 import dev.muster.store.replicated.ReplicatedStore;
 import dev.muster.subscription.ClientSummary.TargetType;
+import dev.muster.subscription.ClientWatch.Key;
 import java.time.Duration;
-import java.util.ArrayList;
+import java.util.ArrayDeque;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BiConsumer;
@@ -22,11 +24,12 @@ import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * This node's service subscribers, configuration listeners and recent readers. Thread-safe and
- * non-blocking. Callbacks on the returned futures must not block.
+ * Records the requests of this node's clients in its table, and answers the queries about them.
+ * Thread-safe and non-blocking. Callbacks on the returned futures must not block.
  */
 public final class SubscriptionRegistry implements AutoCloseable {
   /** Stands for a service's name in a read of a whole namespace. */
@@ -35,17 +38,15 @@ public final class SubscriptionRegistry implements AutoCloseable {
   /** The timeout of a query that scans all of a node's listeners. */
   static final long SCAN_TIMEOUT_MILLIS = 2_000;
 
-  final ListenerTable listeners;
-  final ReaderTable readers;
+  /** How often a waiting drain looks at the one subscriber that holds it up. */
+  private static final long DRAIN_POLL_MILLIS = 10;
+
+  final ClientTable table;
   volatile Supplier<List<ClientIdentity>> connections = List::of;
-  private final ServiceReaders serviceReaders;
   private final ReplicatedStore store;
   private final String node;
   private final ItemRevisions items;
   private final LongSupplier clockMillis;
-  private final Map<Path, SubscriberTable> services = new ConcurrentHashMap<>();
-  private final AtomicInteger subscriberCount = new AtomicInteger();
-  private final UntrackedRequests untracked;
   private final AtomicInteger drainChecks = new AtomicInteger();
   private final AtomicBoolean startRevisionRequested = new AtomicBoolean();
   private final long startedAtMillis;
@@ -65,10 +66,7 @@ public final class SubscriptionRegistry implements AutoCloseable {
     this.items = items;
     this.clockMillis = clockMillis;
     this.startedAtMillis = clockMillis.getAsLong();
-    this.listeners = new ListenerTable(clockMillis);
-    this.readers = new ReaderTable(clockMillis, listeners::addArrival);
-    this.serviceReaders = new ServiceReaders(clockMillis);
-    this.untracked = new UntrackedRequests(clockMillis);
+    this.table = new ClientTable(clockMillis);
   }
 
   /** Starts removing expired entries. */
@@ -83,12 +81,7 @@ public final class SubscriptionRegistry implements AutoCloseable {
 
   void tick() {
     readStartRevision();
-    for (Path path : services.keySet()) {
-      services.computeIfPresent(path, (same, table) -> table.expire() ? null : table);
-    }
-    listeners.expire();
-    readers.expire();
-    serviceReaders.expire();
+    table.sweep();
   }
 
   private void readStartRevision() {
@@ -113,27 +106,39 @@ public final class SubscriptionRegistry implements AutoCloseable {
       String query,
       @Nullable Long clientRevision) {
     String shortQuery = ClientIdentity.shorten(query);
+    var key =
+        new Key(Role.SUBSCRIBER, TargetType.SERVICE, service.toString(), kind, shortQuery, null);
     long revision = clientRevision == null ? SubscriberStatus.NONE : clientRevision;
-    Subscription subscription =
-        update(service, table -> table.subscribe(identity, kind, shortQuery, revision));
-    if (clientRevision != null) {
-      serviceReaders.removeSubscribed(identity, service.toString());
-    }
-    return subscription;
+    return table.open(identity, client -> Subscriber.subscribe(client, identity, key, revision));
   }
 
-  /** Registers a request that watches configuration. Call it before responding. */
+  /**
+   * Registers a request that watches configuration. Call it before responding. A repeated poll is
+   * cheapest if it has the same {@link WatchTargets#sharedPaths} as the previous one.
+   */
   public Subscription watchConfig(
       ClientIdentity identity, WatchKind kind, String query, WatchTargets targets) {
-    return listeners.subscribe(identity, kind, ClientIdentity.shorten(query), targets);
+    String shortQuery = ClientIdentity.shorten(query);
+    return table.open(
+        identity, client -> Listener.listen(client, identity, kind, shortQuery, targets));
   }
 
   /** Records a read by a client that does not subscribe. The response was current at a revision. */
   public void recordRead(ClientIdentity identity, TargetType type, String path, long revision) {
-    ReaderTable.Read read = readers.find(identity, new ReaderTable.Target(type, path));
-    if (read != null) {
-      read.markSent(revision);
-    }
+    Subscription read = read(identity, Role.READER, type, path, WatchKind.READ);
+    read.markSent(revision);
+    read.close();
+  }
+
+  /** Makes a client a consumer of a service. It is not listed, and no drain waits for it. */
+  public void recordLookup(ClientIdentity identity, String service) {
+    read(identity, Role.LOOKUP, TargetType.SERVICE, service, WatchKind.READ).close();
+  }
+
+  private Subscription read(
+      ClientIdentity identity, Role role, TargetType type, String path, WatchKind kind) {
+    var key = new Key(role, type, path, WatchKind.READ, "", identity);
+    return table.open(identity, client -> Reader.read(client, identity, key, kind));
   }
 
   /**
@@ -145,13 +150,20 @@ public final class SubscriptionRegistry implements AutoCloseable {
    */
   public void recordInstancesSent(
       ClientIdentity identity, String service, long revision, InstanceCaching caching) {
-    serviceReaders.add(identity, service, revision, caching);
+    table
+        .open(identity, client -> InstanceCache.add(client, identity, service, revision, caching))
+        .close();
   }
 
   /** Like {@link #recordRead}, for a long poll. The caller must close the subscription. */
   public Subscription beginWait(ClientIdentity identity, TargetType type, String path) {
-    ReaderTable.Read read = readers.find(identity, new ReaderTable.Target(type, path));
-    return read == null ? Subscription.NONE : read.beginWait();
+    return read(identity, Role.READER, type, path, WatchKind.POLL);
+  }
+
+  /** Returns a named client's object, or null if it is anonymous or has no watch on this node. */
+  public @Nullable Client client(ClientIdentity identity) {
+    String name = identity.client();
+    return name == null ? null : table.named(name);
   }
 
   /** Sets the source of the clients that are known only by their open connections. */
@@ -163,92 +175,78 @@ public final class SubscriptionRegistry implements AutoCloseable {
   public Collection<ClientIdentity> clients() {
     Map<ClientIdentity, ClientIdentity> all = new HashMap<>();
     Consumer<ClientIdentity> add = identity -> all.putIfAbsent(identity.key(), identity);
-    listeners.entries.forEach(entry -> add.accept(entry.identity));
-    forEachSubscriber((service, status) -> add.accept(status.identity()));
-    readers.clients.keySet().forEach(add);
+    table.states(Role.LISTED, any -> true).forEach(watch -> add.accept(watch.identity()));
     connections.get().forEach(add);
     return all.values();
   }
 
   /** Passes on the namespace and the name of each client that waits for a change on this node. */
   public void forEachWaiting(BiConsumer<String, String> action) {
-    for (ListenerEntry entry : listeners.entries) {
-      String client = entry.identity.client();
-      if (client != null && entry.connected.get()) {
-        entry.targets.namespaces().forEach(namespace -> action.accept(namespace, client));
+    for (WatchState watch :
+        table.states(List.of(Role.LISTENER, Role.READER), ClientWatch::isOpen)) {
+      String client = watch.identity().client();
+      if (client != null) {
+        watch.targets().namespaces().forEach(namespace -> action.accept(namespace, client));
       }
     }
-    readers.clients.forEach((identity, reads) ->
-        reads.forEach((target, read) -> {
-          if (identity.client() != null && read.isWaiting()) {
-            action.accept(WatchTargets.namespaceOf(target.path()), identity.client());
-          }
-        }));
-  }
-
-  /** Runs an action on a service's table, which {@link #tick} cannot remove in the meantime. */
-  private <T> T update(Path service, Function<SubscriberTable, T> action) {
-    List<T> result = new ArrayList<>(1);
-    services.compute(
-        service,
-        (same, existing) -> {
-          SubscriberTable table = existing == null ? newTable() : existing;
-          result.add(action.apply(table));
-          return table;
-        });
-    return result.get(0);
-  }
-
-  /** Returns a service's table, or an empty one that is not registered. */
-  private SubscriberTable table(Path service) {
-    SubscriberTable table = services.get(service);
-    return table == null ? newTable() : table;
-  }
-
-  private SubscriberTable newTable() {
-    return new SubscriberTable(untracked, subscriberCount, clockMillis);
-  }
-
-  int subscriberCount() {
-    return subscriberCount.get();
-  }
-
-  /** Counts the untracked requests for configuration and for all services. */
-  int untracked() {
-    int perService = services.values().stream().mapToInt(table -> table.untracked.count()).sum();
-    return untracked.count() + perService + listeners.untracked.count();
-  }
-
-  /** Like {@link #untracked}, but includes reads. */
-  int untrackedClients() {
-    return untracked() + readers.untracked.count();
-  }
-
-  void forEachSubscriber(BiConsumer<Path, SubscriberStatus> action) {
-    services.forEach(
-        (path, table) -> listAll(table).entries().forEach(status -> action.accept(path, status)));
   }
 
   SubscriptionListing<SubscriberStatus> list(Path service, int limit) {
-    return listAll(table(service))
+    List<SubscriberStatus> all =
+        statuses(Role.SUBSCRIBER, service.toString(), any -> true).toList();
+    return SubscriptionListing.ofNode(all, all.size(), 0, untrackedSubscribers(service))
         .first(Math.min(limit, SubscriberLimits.LISTED_MAX), SubscriberStatus.OLDEST_FIRST);
   }
 
-  private SubscriptionListing<SubscriberStatus> listAll(SubscriberTable table) {
-    return table.list(entry -> true, Integer.MAX_VALUE, node);
-  }
-
+  /** Returns the status of each of these subscriptions that exists on this node. */
   SubscriptionListing<SubscriberStatus> lookUp(Path service, List<SubscriberStatus.Key> keys) {
-    return table(service).lookUp(keys, node);
+    Set<SubscriberStatus.Key> wanted = new HashSet<>(keys);
+    List<SubscriberStatus> found =
+        statuses(Role.SUBSCRIBER, service.toString(), any -> true)
+            .filter(status -> wanted.contains(status.key()))
+            .toList();
+    return SubscriptionListing.ofNode(found, found.size(), 0, 0);
   }
 
-  /** Confirms a revision for a client. Returns false if this node does not know the client. */
+  /** Confirms a revision for all of a client's queries. Returns false if the client is unknown. */
   boolean confirm(Path service, String client, long revision) {
-    return table(service).confirm(client, revision);
+    return forEachSubscriber(
+        service,
+        client,
+        subscriber -> {
+          subscriber.confirmed = Math.max(subscriber.confirmed, revision);
+          subscriber.touch();
+        });
   }
 
+  /** Stops waiting for a client until its next request. Returns false if it is unknown. */
   boolean unsubscribe(Path service, String client) {
-    return table(service).unsubscribe(client);
+    return forEachSubscriber(service, client, Subscriber::leave);
+  }
+
+  /** Acts on a client's subscriptions to a service, and returns false if it has none. */
+  private boolean forEachSubscriber(Path service, String name, Consumer<Subscriber> action) {
+    Client client = table.named(name);
+    if (client == null) {
+      return false;
+    }
+    synchronized (client) {
+      List<ClientWatch> found =
+          client.watches(
+              watch -> watch instanceof Subscriber && watch.key.path().equals(service.toString()));
+      found.forEach(watch -> action.accept((Subscriber) watch));
+      return !found.isEmpty();
+    }
+  }
+
+  private Stream<SubscriberStatus> statuses(
+      Role role, String service, Predicate<ClientWatch> filter) {
+    return table.of(role, service).states(filter).stream().map(watch -> watch.status(0, node));
+  }
+
+  private int untrackedSubscribers(Path service) {
+    return table.of(Role.SUBSCRIBER, service.toString()).untracked()
+        + table.all(Role.SUBSCRIBER).untracked();
   }
 
   /** Checks whether a revision is committed, even if this node has not applied it yet. */
@@ -277,21 +275,58 @@ public final class SubscriptionRegistry implements AutoCloseable {
       return CompletableFuture.failedFuture(
           new IllegalStateException("Too many propagation checks are in progress."));
     }
-    Predicate<SubscriberEntry> isUnconfirmed = entry -> entry.mayHoldOlderThan(check.revision());
     return store
         .at(check.revision())
         .thenCompose(state -> await(check, now + waitMillis - clockMillis.getAsLong()))
-        .thenApply(done ->
-            table(check.service())
-                .list(isUnconfirmed, SubscriberLimits.UNCONFIRMED_LISTED_MAX, node))
-        .thenApply(subscribers -> serviceReaders.addUnconfirmed(subscribers, check, node))
+        .thenApply(done -> listUnconfirmed(check.service(), check.revision()))
         .whenComplete((listing, failure) -> drainChecks.decrementAndGet());
   }
 
+  /** Waits for the present subscribers. That only tells when to list them, and the list decides. */
   private CompletableFuture<?> await(ClusterSubscriptions.DrainCheck check, long waitMillis) {
-    return waitMillis <= 0
-        ? CompletableFuture.completedFuture(null)
-        : update(check.service(), table -> table.await(check.revision(), waitMillis, timer));
+    if (waitMillis <= 0) {
+      return CompletableFuture.completedFuture(null);
+    }
+    var done = new CompletableFuture<Boolean>();
+    Set<ClientWatch> subscribers = table.of(Role.SUBSCRIBER, check.service().toString()).watches;
+    awaitEach(new ArrayDeque<>(subscribers), check.revision(), done);
+    return done.completeOnTimeout(false, waitMillis, TimeUnit.MILLISECONDS)
+        .thenRunAsync(() -> {}, timer);
+  }
+
+  /** Passes each confirmed subscriber once, so that a client's request never works for a drain. */
+  private void awaitEach(
+      Queue<ClientWatch> waiting, long revision, CompletableFuture<Boolean> done) {
+    for (; !waiting.isEmpty() && !done.isDone(); waiting.remove()) {
+      synchronized (waiting.element().client) {
+        if (waiting.element().mayHoldOlderThan(revision)) {
+          Runnable again = () -> awaitEach(waiting, revision, done);
+          var _ = timer.schedule(again, DRAIN_POLL_MILLIS, TimeUnit.MILLISECONDS);
+          return;
+        }
+      }
+    }
+    done.complete(true);
+  }
+
+  private SubscriptionListing<SubscriberStatus> listUnconfirmed(Path service, long revision) {
+    Predicate<ClientWatch> isUnconfirmed = watch -> watch.mayHoldOlderThan(revision);
+    // Caches are read first, so that a client is not missed while a subscription replaces its
+    // cache.
+    List<SubscriberStatus> caches =
+        Stream.of(service.toString(), service.parent() + "/" + ALL_SERVICES)
+            .flatMap(path -> statuses(Role.CACHE, path, isUnconfirmed))
+            .toList();
+    List<SubscriberStatus> all =
+        Stream.concat(statuses(Role.SUBSCRIBER, service.toString(), isUnconfirmed), caches.stream())
+            .toList();
+    int untracked = untrackedSubscribers(service) + table.all(Role.CACHE).untracked();
+    List<SubscriberStatus> listed =
+        all.stream()
+            .limit(SubscriberLimits.UNCONFIRMED_LISTED_MAX)
+            .sorted(SubscriberStatus.BY_CLIENT)
+            .toList();
+    return SubscriptionListing.ofNode(listed, all.size(), 0, untracked);
   }
 
   /**
@@ -304,23 +339,16 @@ public final class SubscriptionRegistry implements AutoCloseable {
         .at(minRevision)
         .thenApplyAsync(
             state -> {
-              long now = clockMillis.getAsLong();
-              if (now - receivedAtMillis >= SCAN_TIMEOUT_MILLIS) {
+              if (clockMillis.getAsLong() - receivedAtMillis >= SCAN_TIMEOUT_MILLIS) {
                 throw new IllegalStateException("The request timed out before it was processed.");
               }
-              return scan.apply(new RevisionView(state, items, now, node));
+              return scan.apply(new RevisionView(state, items, node));
             },
             scanner);
   }
 
-  CompletableFuture<Void> removeMoved(List<String> clients) {
-    return CompletableFuture.runAsync(
-        () -> {
-          Set<String> names = new HashSet<>(clients);
-          listeners.removeMoved(names);
-          readers.markMoved(names);
-        },
-        scanner);
+  CompletableFuture<Void> markMoved(List<String> clients) {
+    return CompletableFuture.runAsync(() -> table.markMoved(new HashSet<>(clients)), scanner);
   }
 
   @Override

@@ -5,7 +5,6 @@ import dev.muster.access.permission.TreeAddresses;
 import dev.muster.subscription.ClientSummary.TargetType;
 import java.util.Arrays;
 import java.util.List;
-import java.util.stream.IntStream;
 
 /**
  * The items and services whose clients a caller may see.
@@ -27,16 +26,5 @@ public record WatchScope(List<Address> granted) {
     String node = type == TargetType.PREFIX ? path.substring(0, path.lastIndexOf('/')) : path;
     Address address = TreeAddresses.of(Arrays.asList(node.substring(1).split("/", -1)));
     return granted.stream().anyMatch(on -> on.covers(address));
-  }
-
-  boolean includes(WatchTargets targets, int index) {
-    return isAll()
-        || includes(targets.isPrefix() ? TargetType.PREFIX : TargetType.ITEM, targets.path(index));
-  }
-
-  int count(WatchTargets targets) {
-    return isAll()
-        ? targets.size()
-        : (int) IntStream.range(0, targets.size()).filter(i -> includes(targets, i)).count();
   }
 }

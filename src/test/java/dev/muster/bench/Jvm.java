@@ -1,11 +1,11 @@
 package dev.muster.bench;
 
-import java.util.regex.Pattern;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.regex.Pattern;
 
 /** Measures the memory and CPU use of another JVM. */
 final class Jvm {

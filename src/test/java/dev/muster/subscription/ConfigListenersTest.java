@@ -146,6 +146,10 @@ class ConfigListenersTest {
     store.close();
   }
 
+  private static int listenerCount(Member member) {
+    return member.registry.table.all(Role.LISTENER).watches.size();
+  }
+
   private static ClientIdentity named(String client) {
     return new ClientIdentity(client, "10.0.0.1", "test");
   }
@@ -278,7 +282,7 @@ class ConfigListenersTest {
     clock.incrementAndGet();
     first.tick();
     assertEquals(0, listenersOf("a").total());
-    assertEquals(0, first.registry.listeners.size());
+    assertEquals(0, listenerCount(first));
   }
 
   @Test
@@ -290,19 +294,19 @@ class ConfigListenersTest {
     first.startPoll("moves", item("b", 0));
     first.tick();
     assertEquals(List.of("stays@n2"), names(listenersOf("a")));
-    assertEquals(1, second.registry.listeners.size());
+    assertEquals(1, listenerCount(second));
   }
 
   @Test
   void batchPollReplacesPreviousOne() {
     first.completePoll("a", Batch.of(Map.of("a", 0L, "b", 0L)), 1);
     first.completePoll("a", Batch.of(Map.of("a", 0L, "b", 0L, "c", 0L)), 1);
-    assertEquals(1, first.registry.listeners.size(), "the larger batch replaces the previous one");
+    assertEquals(1, listenerCount(first), "the larger batch replaces the previous one");
     ClientIdentity anonymous = new ClientIdentity(null, "10.0.0.9", "curl");
     for (int i = 0; i < 3; i++) {
       first.registry.watchConfig(anonymous, WatchKind.POLL, "", Batch.of(Map.of("a", 0L)));
     }
-    assertEquals(4, first.registry.listeners.size(), "each anonymous poll has its own entry");
+    assertEquals(4, listenerCount(first), "each anonymous poll has its own entry");
   }
 
   @Test
@@ -311,16 +315,15 @@ class ConfigListenersTest {
     for (int i = 0; i < SubscriberLimits.LISTENERS_MAX + 2; i++) {
       subscriptions.add(first.startPoll("c" + i, item("a", 0)));
     }
-    assertEquals(SubscriberLimits.LISTENERS_MAX, first.registry.listeners.size());
-    RevisionView view =
-        new RevisionView(store.local(), ConfigListenersTest::revision, 1_000, "local");
+    assertEquals(SubscriberLimits.LISTENERS_MAX, listenerCount(first));
+    RevisionView view = new RevisionView(store.local(), ConfigListenersTest::revision, "local");
     SubscriptionListing<ListenerStatus> found =
-        ListenerScan.listeners(first.registry.listeners, view, FOLDER + "a", 100);
+        ListenerScan.listeners(first.registry.table.all(Role.LISTENER), view, FOLDER + "a", 100);
     assertEquals(SubscriberLimits.LISTENERS_MAX, found.total());
     assertEquals(100, found.entries().size());
     assertEquals(2, found.untracked());
     subscriptions.forEach(Subscription::close);
-    assertEquals(0, first.registry.listeners.size());
+    assertEquals(0, listenerCount(first));
     clock.addAndGet(SubscriberLimits.RETENTION_MILLIS);
     assertEquals(0, listenersOf("a").untracked());
   }
@@ -332,13 +335,13 @@ class ConfigListenersTest {
     for (int i = 0; i < 3; i++) {
       first.completePoll("c" + i, large, 1);
     }
-    assertEquals(2, first.registry.listeners.size());
-    assertEquals(1, first.registry.listeners.untracked.count());
+    assertEquals(2, listenerCount(first));
+    assertEquals(1, first.registry.table.all(Role.LISTENER).untracked());
     first.completePoll("c0", large, 1);
-    assertEquals(2, first.registry.listeners.size(), "the replaced poll released its items");
+    assertEquals(2, listenerCount(first), "the replaced poll released its items");
     Batch shared = new Batch(large.paths, large.revisions, 0);
     first.completePoll("d", shared, 1);
-    assertEquals(3, first.registry.listeners.size());
+    assertEquals(3, listenerCount(first));
   }
 
   private ListenerCounts page(@Nullable Target after, int limit) throws Exception {

@@ -234,7 +234,7 @@ class ReadersTest {
     for (int i = SubscriberLimits.READS_PER_CLIENT_MAX; i < max + 3; i++) {
       first.recordRead(new ClientIdentity("c" + i, "", "", "eureka"), TargetType.SERVICE, ALL, 1);
     }
-    assertEquals(3, first.untrackedClients());
+    assertEquals(3, first.table.untracked(Role.LISTED));
     advance(SubscriberLimits.READ_RETENTION_MILLIS);
     first.recordRead(EUREKA, TargetType.SERVICE, ALL, 1);
     assertEquals(List.of(EUREKA), List.copyOf(first.clients()));
@@ -253,6 +253,45 @@ class ReadersTest {
     assertEquals(List.of(CONSUL), found.stream().map(ServiceConsumer::identity).toList());
     assertEquals(Set.of("cart", "payment"), found.get(0).services());
     assertEquals(0, found.get(0).idleMillis());
+  }
+
+  @Test
+  void plainAndDnsLookupsMakeConsumersThatAreNotListed() {
+    long drain = drainRevision();
+    var curl = new ClientIdentity(null, "10.0.0.2", "curl/8", "rest");
+    var dns = new ClientIdentity("dns-clients", "", "", "dns");
+    second.recordLookup(curl, "/services/shop/Cart");
+    first.recordInstancesSent(dns, "/services/shop/pay", drain, InstanceCaching.afterTtl(5));
+    assertEquals(List.of(), awaited(drain));
+    assertEquals(List.of(), clients(false));
+    assertEquals(List.of(), List.copyOf(second.clients()));
+    advance(SubscriberLimits.READ_RETENTION_MILLIS - 1);
+    assertEquals(
+        List.of("dns [pay]", "rest [Cart]"),
+        consumers().entries().stream()
+            .map(each -> each.identity().protocol() + " " + each.services())
+            .sorted()
+            .toList());
+    advance(1);
+    assertEquals(List.of(), consumers().entries());
+  }
+
+  @Test
+  void tooManyLookupsAffectOnlyTheConsumers() {
+    long drain = drainRevision();
+    for (int i = 0; i < Heap.scaled(SubscriberLimits.LOOKUPS_MAX) + 2; i++) {
+      first.recordLookup(new ClientIdentity(null, "a" + i, "", "rest"), "/services/other/cart");
+    }
+    assertEquals(2, consumers().untracked());
+    assertEquals(0, cluster.clients(new ClientFilter(null, false, 10)).join().untracked());
+    var check = new ClusterSubscriptions.DrainCheck(Path.of("/services/other/cart"), 1, drain);
+    var result = cluster.awaitConfirmations(check, 0, () -> false).join();
+    assertEquals(0, result.untracked());
+    assertEquals(0, result.unconfirmedTotal());
+  }
+
+  private SubscriptionListing<ServiceConsumer> consumers() {
+    return cluster.consumers(Path.of("/services/shop")).join();
   }
 
   private List<ClientSummary> clients(boolean onlyBehind) {

@@ -261,7 +261,7 @@ class ServiceSubscribersTest {
     for (int i = 0; i < 3; i++) {
       three.add(poll(first, anonymousClient(), createdRevision));
     }
-    assertEquals(3, first.subscriberCount());
+    assertEquals(3, first.table.all(Role.SUBSCRIBER).watches.size());
     long drained = change();
     for (Subscription each : three) {
       each.markSent(drained);
@@ -280,7 +280,7 @@ class ServiceSubscribersTest {
     assertEquals(2, checkNow(drained).unconfirmedTotal());
     poll(first, anonymousClient(), drained);
     assertEquals(1, checkNow(drained).unconfirmedTotal());
-    assertEquals(3, first.subscriberCount());
+    assertEquals(3, first.table.all(Role.SUBSCRIBER).watches.size());
   }
 
   @Test
@@ -449,9 +449,9 @@ class ServiceSubscribersTest {
     poll(first, named("a"), createdRevision, createdRevision);
     poll(first, anonymousClient(), createdRevision, createdRevision);
     poll(first, anonymousClient(), null, createdRevision);
-    assertEquals(3, first.subscriberCount());
+    assertEquals(3, first.table.all(Role.SUBSCRIBER).watches.size());
     clock.addAndGet(SubscriberLimits.RETENTION_MILLIS);
     first.tick();
-    assertEquals(0, first.subscriberCount());
+    assertEquals(0, first.table.all(Role.SUBSCRIBER).watches.size());
   }
 }

@@ -28,6 +28,9 @@ class SubscriberLimitsPageTest {
             number(SubscriberLimits.IDLE_ITEMS_MAX)),
         row("Recent reads, one per client and target", number(SubscriberLimits.READS_MAX)),
         row("Recent reads per client", number(SubscriberLimits.READS_PER_CLIENT_MAX)),
+        row(
+            "Recent plain lookups, one per client and service",
+            number(SubscriberLimits.LOOKUPS_MAX)),
         row("Watches listed per client", number(SubscriberLimits.CLIENT_SAMPLE_MAX)));
   }
 
