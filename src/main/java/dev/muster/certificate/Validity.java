@@ -20,11 +20,21 @@ public record Validity(Instant start, Instant end) {
 
   /** Returns whether less than a tenth of the period remains, so renewal is overdue. */
   public boolean expiresSoon(Instant now) {
-    return now.isAfter(end.minus(Duration.between(start, end).dividedBy(10)));
+    return now.isAfter(lastTenth());
+  }
+
+  private Instant lastTenth() {
+    return end.minus(Duration.between(start, end).dividedBy(10));
   }
 
   /** Returns whether to tell an operator, who needs some days to renew a certificate by hand. */
   public boolean needsRenewal(Instant now) {
-    return expiresSoon(now) || (!isShort() && end.isBefore(now.plus(NOTICE_MIN)));
+    return now.isAfter(renewalTime());
+  }
+
+  /** Returns the time after which the certificate {@linkplain #needsRenewal needs renewal}. */
+  public Instant renewalTime() {
+    Instant notice = end.minus(NOTICE_MIN);
+    return !isShort() && notice.isBefore(lastTenth()) ? notice : lastTenth();
   }
 }

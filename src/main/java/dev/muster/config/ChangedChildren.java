@@ -1,28 +1,27 @@
 package dev.muster.config;
 
-import dev.muster.store.core.Node;
 import java.util.HashSet;
 import java.util.Iterator;
 import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Compares two versions of a node's children. */
+/** Compares two versions of a node's children, or of another sorted map of immutable values. */
 public final class ChangedChildren {
   private ChangedChildren() {}
 
   /**
    * Returns the names of the children that were added, removed or written. It walks the two sorted
-   * maps side by side, and compares only the references to their nodes.
+   * maps side by side, and compares only the references to their values.
    */
-  public static Set<String> between(Map<String, Node> before, Map<String, Node> after) {
+  public static <T> Set<String> between(Map<String, T> before, Map<String, T> after) {
     Set<String> names = new HashSet<>();
     if (before == after) {
       return names;
     }
-    Iterator<Map.Entry<String, Node>> rest = before.entrySet().iterator();
-    Map.Entry<String, Node> old = next(rest);
-    for (Map.Entry<String, Node> now : after.entrySet()) {
+    Iterator<Map.Entry<String, T>> rest = before.entrySet().iterator();
+    Map.Entry<String, T> old = next(rest);
+    for (Map.Entry<String, T> now : after.entrySet()) {
       // Most entries are shared, which saves the comparison of their names.
       while (old != null && old != now && old.getKey().compareTo(now.getKey()) < 0) {
         names.add(old.getKey());

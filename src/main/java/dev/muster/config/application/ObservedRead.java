@@ -76,9 +76,9 @@ public sealed interface ObservedRead {
     return own == null ? List.of() : own.children().values();
   }
 
-  /** Returns the path at which this read is recorded for an application. */
-  default Path path(String namespace, String application) {
-    String hash = Sha256.hex(encode().array()).substring(0, 32);
+  /** Returns the path at which an encoded read is recorded for an application. */
+  static Path path(String namespace, String application, Bytes encoded) {
+    String hash = Sha256.hex(encoded.array()).substring(0, 32);
     return path(namespace).child(Segments.encode(application)).child(hash);
   }
 

@@ -118,11 +118,7 @@ final class RunningReads {
 
   /** Returns whether every running configuration keeps its layers, and still loads if it did. */
   boolean isUnaffectedBy(ItemWrite write, ParsedItemCache.InlineReaders readers) {
-    SearchIndex.Dependents dependents = searches.dependentsOf(write.item());
-    return !dependents.exist()
-        || (!dependents.dependOnValues()
-            && (!dependents.includeSpring() || write.changesOnlyValues(readers.spring()))
-            && write.changesOnlyValues(readers.muster()));
+    return searches.isUnaffectedBy(write, readers);
   }
 
   /** Returns the running configurations that may read an item, or would if it existed. */

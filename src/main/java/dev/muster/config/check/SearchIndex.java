@@ -2,6 +2,7 @@ package dev.muster.config.check;
 
 import dev.muster.config.effective.layer.ClientSpec;
 import dev.muster.config.effective.layer.RepositoryLayout;
+import dev.muster.config.effective.parse.ParsedItemCache;
 import dev.muster.config.effective.search.Footprint;
 import java.util.HashSet;
 import java.util.List;
@@ -34,9 +35,6 @@ record SearchIndex(PMap<ClientSpec, Search> searches, PMap<String, Readers> bySt
           throughSpring + (request.configServer() != null ? sign : 0));
     }
   }
-
-  /** What is known about the configurations that depend on an item, without listing them. */
-  record Dependents(boolean exist, boolean dependOnValues, boolean includeSpring) {}
 
   boolean contains(ClientSpec request) {
     return searches.containsKey(request);
@@ -75,12 +73,14 @@ record SearchIndex(PMap<ClientSpec, Search> searches, PMap<String, Readers> bySt
     return readersOf(item).stream().flatMap(readers -> readers.all.stream());
   }
 
-  Dependents dependentsOf(String item) {
-    List<Readers> found = readersOf(item);
-    return new Dependents(
-        !found.isEmpty(),
-        found.stream().anyMatch(readers -> readers.dependingOnValues > 0),
-        found.stream().anyMatch(readers -> readers.throughSpring > 0));
+  /** Returns whether every configuration keeps its layers, and still loads if it did. */
+  boolean isUnaffectedBy(ItemWrite write, ParsedItemCache.InlineReaders inline) {
+    List<Readers> found = readersOf(write.item());
+    return found.isEmpty()
+        || (found.stream().noneMatch(readers -> readers.dependingOnValues > 0)
+            && (found.stream().noneMatch(readers -> readers.throughSpring > 0)
+                || write.changesOnlyValues(inline.spring()))
+            && write.changesOnlyValues(inline.muster()));
   }
 
   private List<Readers> readersOf(String item) {

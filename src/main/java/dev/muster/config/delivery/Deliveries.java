@@ -17,15 +17,12 @@ import dev.muster.store.core.State;
 import dev.muster.store.namespace.NamespaceNodes;
 import dev.muster.store.namespace.Segments;
 import java.util.ArrayList;
-import java.util.Collection;
-import java.util.Collections;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Optional;
+import java.util.SequencedMap;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -44,6 +41,11 @@ import org.jspecify.annotations.Nullable;
 public final class Deliveries {
   public static final Path ALL = NamespaceNodes.DELIVERIES;
 
+  private static final int USUAL_LINE_CHARS = 64;
+
+  private static final Comparator<DeliveryRecord> BY_CLIENT_AND_TIME =
+      Comparator.comparing(DeliveryRecord::client).thenComparingLong(DeliveryRecord::millis);
+
   private Deliveries() {}
 
   public enum Result {
@@ -55,8 +57,22 @@ public final class Deliveries {
     NEEDS_RESTART,
     FAILED;
 
+    private static final List<Result> ALL = List.of(values());
+
+    private final String text = name().toLowerCase(Locale.ROOT).replace('_', '-');
+
     public String text() {
-      return name().toLowerCase(Locale.ROOT).replace('_', '-');
+      return text;
+    }
+
+    /** Returns the result whose text is at an offset of a line. Throws if there is none. */
+    private static Result at(String line, int offset) {
+      for (int i = 0; i < ALL.size(); i++) {
+        if (line.startsWith(ALL.get(i).text, offset)) {
+          return ALL.get(i);
+        }
+      }
+      throw new IllegalArgumentException("A delivery record has an unknown result.");
     }
   }
 
@@ -141,30 +157,36 @@ public final class Deliveries {
       return new DeliveryRecord(client, revision, result, failureKind, reason, keys, millis);
     }
 
-    private String encode() {
-      String time = (failureKind == FailureKind.FAILED_START ? FAILED_START_MARK : "") + millis;
-      String detail = result == Result.FAILED ? failure : keys.encode();
-      return revision + " " + time + " " + result.text() + " " + client + " " + detail;
+    private void appendLineTo(StringBuilder page) {
+      page.append(revision).append(' ');
+      page.append(failureKind == FailureKind.FAILED_START ? FAILED_START_MARK : "");
+      page.append(millis).append(' ').append(result.text()).append(' ').append(client).append(' ');
+      page.append(result == Result.FAILED ? failure : keys.encode()).append('\n');
     }
 
     /** Returns the size of the record's line in a page. */
     int bytes() {
-      return Bytes.utf8(encode()).length() + 1;
+      return encode(List.of(this)).length();
     }
 
+    /** Parses a line: the revision, the time, the result, the client, and a reason or keys. */
     static DeliveryRecord parse(String line) {
-      String[] parts = line.split(" ", 5);
-      Result result = Result.valueOf(parts[2].toUpperCase(Locale.ROOT).replace('-', '_'));
+      int timeAt = line.indexOf(' ') + 1;
+      int resultAt = line.indexOf(' ', timeAt) + 1;
+      int clientAt = line.indexOf(' ', resultAt) + 1;
+      int detailAt = line.indexOf(' ', clientAt) + 1;
+      Result result = Result.at(line, resultAt);
+      String detail = line.substring(detailAt);
       return new DeliveryRecord(
-          parts[3],
-          Long.parseLong(parts[0]),
+          line.substring(clientAt, detailAt - 1),
+          Long.parseLong(line, 0, timeAt - 1, 10),
           result,
-          parts[1].startsWith(FAILED_START_MARK)
+          line.startsWith(FAILED_START_MARK, timeAt)
               ? FailureKind.FAILED_START
-              : FailureKind.of(result, parts[4]),
-          result == Result.FAILED ? parts[4] : "",
-          result == Result.FAILED ? UnusedKeys.NONE : UnusedKeys.parse(parts[4]),
-          Long.parseLong(parts[1]));
+              : FailureKind.of(result, detail),
+          result == Result.FAILED ? detail : "",
+          result == Result.FAILED ? UnusedKeys.NONE : UnusedKeys.parse(detail),
+          Long.parseLong(line, timeAt, resultAt - 1, 10));
     }
 
     DeliveryRecord withKeys(UnusedKeys others) {
@@ -190,7 +212,7 @@ public final class Deliveries {
   }
 
   public static Path of(String namespace) {
-    return ALL.child(namespace);
+    return NamespaceNodes.deliveries(namespace);
   }
 
   public static Path of(String namespace, String item) {
@@ -385,8 +407,7 @@ public final class Deliveries {
                           records.stream().map(DeliveryRecord::redacted).toList();
                       if (!redacted.equals(records)) {
                         changes.add(
-                            new Change.SetData(
-                                path.child(node).child(name), Bytes.utf8(encode(redacted))));
+                            new Change.SetData(path.child(node).child(name), encode(redacted)));
                       }
                     }
                   }));
@@ -405,30 +426,39 @@ public final class Deliveries {
     return pages.stat().createdRevision() > namespace.stat().createdRevision();
   }
 
-  static String encode(Collection<DeliveryRecord> records) {
-    return records.stream().map(record -> record.encode() + '\n').collect(Collectors.joining());
+  static Bytes encode(List<DeliveryRecord> records) {
+    StringBuilder page = new StringBuilder(records.size() * USUAL_LINE_CHARS);
+    records.forEach(record -> record.appendLineTo(page));
+    return Bytes.utf8(page.toString());
+  }
+
+  /** Returns a page's records in the order of its lines. */
+  static Stream<DeliveryRecord> decode(Node page) {
+    return page.data().utf8().lines().map(DeliveryRecord::parse);
   }
 
   /** Merges records into one recipient per client, sorted by name. */
   static List<Recipient> groupByClient(List<DeliveryRecord> records) {
-    Map<String, LinkedHashMap<Long, DeliveryRecord>> byClient = new HashMap<>();
-    records.stream()
-        .sorted(Comparator.comparingLong(DeliveryRecord::millis))
-        .forEach(record ->
-            add(record, byClient.computeIfAbsent(record.client, any -> new LinkedHashMap<>())));
+    List<DeliveryRecord> sorted = new ArrayList<>(records);
+    sorted.sort(BY_CLIENT_AND_TIME);
     List<Recipient> recipients = new ArrayList<>();
-    byClient.forEach((client, byRevision) -> {
-      List<DeliveryRecord> newest = new ArrayList<>(byRevision.values());
-      Collections.reverse(newest);
-      int retained = Math.min(newest.size(), ConfigLimits.DELIVERIES_PER_CLIENT_MAX);
-      recipients.add(new Recipient(client, List.copyOf(newest.subList(0, retained))));
-    });
-    recipients.sort(Comparator.comparing(Recipient::client));
+    SequencedMap<Long, DeliveryRecord> byRevision = new LinkedHashMap<>();
+    for (int i = 0; i < sorted.size(); i++) {
+      String client = sorted.get(i).client;
+      add(sorted.get(i), byRevision);
+      if (i + 1 == sorted.size() || !sorted.get(i + 1).client.equals(client)) {
+        while (byRevision.size() > ConfigLimits.DELIVERIES_PER_CLIENT_MAX) {
+          byRevision.pollFirstEntry();
+        }
+        recipients.add(new Recipient(client, List.copyOf(byRevision.sequencedValues().reversed())));
+        byRevision.clear();
+      }
+    }
     return recipients;
   }
 
   /** Merges a record into a client's records, which are ordered with the most recent last. */
-  private static void add(DeliveryRecord record, Map<Long, DeliveryRecord> byRevision) {
+  private static void add(DeliveryRecord record, SequencedMap<Long, DeliveryRecord> byRevision) {
     DeliveryRecord before = byRevision.get(record.revision);
     if (before == null) {
       byRevision.put(record.revision, record);
@@ -436,22 +466,17 @@ public final class Deliveries {
     }
     if (record.result == Result.RECEIVED) {
       // A redelivery does not override the result that the client reported.
-      byRevision.remove(record.revision);
-      byRevision.put(record.revision, before.withMillis(record.millis));
+      byRevision.putLast(record.revision, before.withMillis(record.millis));
       return;
     }
-    DeliveryRecord last = before;
-    for (DeliveryRecord each : byRevision.values()) {
-      last = each;
-    }
+    DeliveryRecord last = byRevision.lastEntry().getValue();
     if (last.revision > record.revision && last.result == Result.RECEIVED) {
       // Preserve the order: the client has since received a newer revision, not yet reported. An
       // older one does not count, because a client that starts on a canary also reads the published
       // revision, and never reports on it.
       byRevision.put(record.revision, record.withMillis(before.millis));
     } else {
-      byRevision.remove(record.revision);
-      byRevision.put(record.revision, record);
+      byRevision.putLast(record.revision, record);
     }
   }
 }

@@ -27,6 +27,7 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -75,7 +76,10 @@ final class DeliveryPages {
     if (Rollouts.find(state, namespace, item) == null) { // A rollout may add the item.
       Preconditions.requireItem(state, namespace, item);
     }
-    List<Guard> guards = List.of(new Guard.Exists(NamespaceNodes.path(namespace)));
+    List<Guard> guards =
+        List.of(
+            new Guard.Created(
+                NamespaceNodes.path(namespace), namespaceNode.stat().createdRevision()));
     Path path = Deliveries.of(namespace, item).child(Segments.encode(node));
     Node pages = state.tree().find(path);
     if (pages != null && !Deliveries.belongsToCurrentNamespace(pages, namespaceNode)) {
@@ -87,7 +91,8 @@ final class DeliveryPages {
     List<Change> changes = new ArrayList<>();
     changes.add(new Change.Ensure(path, NodeLifetime.container()));
     long before = pages == null ? 0 : pages.subtreeBytes();
-    long after = before + bytes(accepted) + PAGE_OVERHEAD_BYTES;
+    Bytes data = Deliveries.encode(accepted);
+    long after = before + data.length() + PAGE_OVERHEAD_BYTES;
     // Running processes can keep the pages above the limit, so that alone must not start a run.
     if (pages != null
         && after > ConfigLimits.DELIVERIES_BYTES_MAX
@@ -100,14 +105,14 @@ final class DeliveryPages {
     } else if (pages != null && pages.children().size() >= ConfigLimits.DELIVERY_PAGES_MAX) {
       changes.addAll(mergePages(path, pages, clock));
     }
-    changes.add(page(path, accepted, ConfigLimits.DELIVERY_RETENTION_MILLIS));
+    changes.add(page(path, data, ConfigLimits.DELIVERY_RETENTION_MILLIS));
     return PlannedWrite.put(guards, changes, WriteResult.Effect.CREATED);
   }
 
-  private static Change page(Path path, List<DeliveryRecord> records, long ttlMillis) {
+  private static Change page(Path path, Bytes data, long ttlMillis) {
     return new Change.Create(
         path.child("p"),
-        Bytes.utf8(Deliveries.encode(records)),
+        data,
         TreePMap.empty(),
         new NodeLifetime.Ttl(Math.max(Limits.NODE_TTL_MILLIS_MIN, ttlMillis)),
         true);
@@ -124,7 +129,7 @@ final class DeliveryPages {
               .mapToLong(name -> remainingMillis(pages.child(name), clock))
               .max()
               .orElse(0);
-      changes.add(page(path, records, ttlMillis));
+      changes.add(page(path, Deliveries.encode(records), ttlMillis));
     }
     return changes;
   }
@@ -162,21 +167,15 @@ final class DeliveryPages {
     if (small.size() < 2) {
       return List.of();
     }
-    List<DeliveryRecord> records = new ArrayList<>();
-    small.forEach(name -> records.addAll(records(pages, name)));
-    return replacePages(
-        path,
-        pages,
-        small,
-        Deliveries.groupByClient(records).stream()
-            .flatMap(each -> each.records().stream())
-            .toList(),
-        clock);
-  }
-
-  private static List<DeliveryRecord> records(Node pages, String name) {
-    Node page = pages.child(name);
-    return page == null ? List.of() : ParsedPage.of(page).records();
+    // These pages are about to go, so they stay out of the cache of parsed pages.
+    List<DeliveryRecord> records =
+        small.stream()
+            .map(name -> Objects.requireNonNull(pages.child(name)))
+            .flatMap(Deliveries::decode)
+            .toList();
+    List<DeliveryRecord> merged = new ArrayList<>();
+    Deliveries.groupByClient(records).forEach(each -> merged.addAll(each.records()));
+    return replacePages(path, pages, small, merged, clock);
   }
 
   /** Rewrites the pages that lose the most of the records that the function selects. */
@@ -186,7 +185,7 @@ final class DeliveryPages {
       Function<List<DeliveryRecord>, Set<DeliveryRecord>> select,
       ClusterClock clock) {
     Map<String, List<DeliveryRecord>> byPage = new LinkedHashMap<>();
-    pages.children().keySet().forEach(name -> byPage.put(name, records(pages, name)));
+    pages.children().forEach((name, page) -> byPage.put(name, ParsedPage.of(page).records()));
     Set<DeliveryRecord> evicted =
         select.apply(byPage.values().stream().flatMap(List::stream).toList());
     List<Compaction> compactions = new ArrayList<>();
@@ -202,15 +201,11 @@ final class DeliveryPages {
     for (Compaction each : compactions) {
       if (each.retained.isEmpty() || rewritten < REWRITTEN_BYTES_MAX) {
         changes.addAll(replacePages(path, pages, List.of(each.name), each.retained, clock));
-        rewritten += bytes(each.retained);
+        rewritten += Deliveries.encode(each.retained).length();
       }
     }
     return changes;
   }
 
   private record Compaction(String name, List<DeliveryRecord> retained, int evictedCount) {}
-
-  private static long bytes(List<DeliveryRecord> records) {
-    return records.stream().mapToLong(DeliveryRecord::bytes).sum();
-  }
 }

@@ -155,6 +155,10 @@ public final class DeliveryRecorder implements AutoCloseable {
   private static final class Batch {
     private final Deque<PendingRecord> entries = new ArrayDeque<>();
     private long dueMillis = Long.MAX_VALUE;
+
+    /** The revision of the latest accepted report, which the next ones usually repeat; or 0. */
+    private long reportedRevision;
+
     private boolean isWriting;
   }
 
@@ -273,7 +277,8 @@ public final class DeliveryRecorder implements AutoCloseable {
 
   private CompletableFuture<WriteResult> record(Item item, DeliveryRecord report) {
     long revision = report.revision();
-    if (Deliveries.checkRevision(store.local(), item.namespace, item.name, revision) == null) {
+    if (isReported(item, revision)
+        || Deliveries.checkRevision(store.local(), item.namespace, item.name, revision) == null) {
       return enqueueReport(item, report);
     }
     // The node that served the revision may be ahead of this one.
@@ -283,21 +288,34 @@ public final class DeliveryRecorder implements AutoCloseable {
           WriteResult rejection =
               Deliveries.checkRevision(latest, item.namespace, item.name, revision);
           return rejection == null
-              ? enqueueReport(item, report)
+              ? enqueueReport(item, report.withMillis(clock.millis()))
               : CompletableFuture.completedFuture(rejection);
         });
   }
 
+  /** Returns whether the item's batch has accepted a revision. Its write checks the item again. */
+  private synchronized boolean isReported(Item item, long revision) {
+    Batch batch = batches.get(item);
+    return batch != null && revision != 0 && batch.reportedRevision == revision;
+  }
+
+  /** Removes from a report what may quote a secret. */
+  private DeliveryRecord disclosable(Item item, DeliveryRecord report) {
+    State state = store.local();
+    if (report.result() == Result.FAILED) {
+      return Deliveries.mayQuoteSecret(state, item.namespace, item.name)
+          ? report.redacted()
+          : report;
+    }
+    return report.keys().equals(UnusedKeys.NONE)
+        ? report
+        : report.withKeys(
+            new KeyDisclosure(state, item.namespace, item.name).filter(report.keys()));
+  }
+
   private CompletableFuture<WriteResult> enqueueReport(Item item, DeliveryRecord report) {
     CompletableFuture<WriteResult> reply = new CompletableFuture<>();
-    boolean mustRedact =
-        report.result() == Result.FAILED
-            && Deliveries.mayQuoteSecret(store.local(), item.namespace, item.name);
-    DeliveryRecord record =
-        (mustRedact ? report.redacted() : report)
-            .withKeys(
-                new KeyDisclosure(store.local(), item.namespace, item.name).filter(report.keys()))
-            .withMillis(clock.millis());
+    DeliveryRecord record = disclosable(item, report);
     var pending = new PendingRecord(record, reply);
     if (offer(item, pending, Heap.scaled(ConfigLimits.PENDING_DELIVERIES_MAX))) {
       writeWithin(item, pending.isFailureReport() ? 0 : REPORT_DELAY_MILLIS);
@@ -322,7 +340,11 @@ public final class DeliveryRecorder implements AutoCloseable {
       return false;
     }
     pendingCount++;
-    batches.computeIfAbsent(item, absent -> new Batch()).entries.add(pending);
+    Batch batch = batches.computeIfAbsent(item, absent -> new Batch());
+    batch.entries.add(pending);
+    if (pending.reply != null) {
+      batch.reportedRevision = pending.record.revision();
+    }
     return true;
   }
 
@@ -418,10 +440,11 @@ public final class DeliveryRecorder implements AutoCloseable {
   private PlannedWrite planWrite(
       State state, Item item, List<PendingRecord> batch, Set<DeliveryRecord> dropped) {
     long canary = Rollouts.revision(state, Configs.path(item.namespace, item.name));
-    List<DeliveryRecord> accepted = new ArrayList<>();
+    long capacityBytes = store.capacityBytes();
+    List<DeliveryRecord> accepted = new ArrayList<>(batch.size());
     dropped.clear(); // A write can be planned several times.
     for (PendingRecord each : batch) {
-      if (DeliveryQuota.accepts(state, store.capacityBytes(), each.record, canary)) {
+      if (DeliveryQuota.accepts(state, capacityBytes, each.record, canary)) {
         accepted.add(each.record);
       } else {
         dropped.add(each.record);

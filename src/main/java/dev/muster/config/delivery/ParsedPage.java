@@ -49,12 +49,7 @@ final class ParsedPage {
 
   private ParsedPage(Node page) {
     List<DeliveryRecord> records =
-        page.data()
-            .utf8()
-            .lines()
-            .map(DeliveryRecord::parse)
-            .sorted(Comparator.comparing(DeliveryRecord::client))
-            .toList();
+        Deliveries.decode(page).sorted(Comparator.comparing(DeliveryRecord::client)).toList();
     Map<DeliveryRecord, DeliveryRecord> distinct = new HashMap<>();
     clients = records.stream().map(record -> record.client().intern()).toArray(String[]::new);
     millis = records.stream().mapToLong(DeliveryRecord::millis).toArray();
@@ -73,7 +68,7 @@ final class ParsedPage {
   private static Set<Result> findMentioned(Node node) {
     String text = node.data().utf8();
     Set<Result> found = EnumSet.allOf(Result.class);
-    found.removeIf(each -> !text.contains(" " + each.text() + " "));
+    found.removeIf(each -> text.isEmpty() || !text.contains(" " + each.text() + " "));
     node.children().values().forEach(child -> found.addAll(MENTIONED.get(child)));
     return found;
   }

@@ -24,8 +24,10 @@ import dev.muster.config.history.Retention;
 import dev.muster.config.restart.Restarts;
 import dev.muster.config.review.ChangeRequest;
 import dev.muster.config.review.ChangeRule;
+import dev.muster.config.rollout.Bake;
 import dev.muster.config.rollout.DefaultRollout;
 import dev.muster.config.rollout.MetricServer;
+import dev.muster.config.rollout.RolloutNotes;
 import dev.muster.config.rollout.RolloutPlan;
 import dev.muster.config.rollout.Rollouts;
 import dev.muster.config.schema.Schemas;
@@ -297,6 +299,9 @@ public class Namespaces {
             source(name),
             webhooks(name),
             NamespaceNodes.processes(name),
+            NamespaceNodes.deliveries(name),
+            Bake.path(name),
+            RolloutNotes.path(name),
             Restarts.path(name),
             NamespaceNodes.reads(name),
             ChangeRecord.path(name),

@@ -146,7 +146,8 @@ public enum ReasonKind {
   AWAITS_NEWER("The other processes restart once the rollout of a newer change reaches them."),
   ROLLOUT_PAUSED("Restarts wait while the rollout is paused."),
   FROZEN("Restarts wait until the namespace's freeze ends."),
-  AWAITS_REPORTS("Muster has just started or changed its leader, and awaits the reports of %s."),
+  AWAITS_REPORTS(
+      "Muster awaits the reports of %s, because its leader is new or a node does not respond."),
   NO_SPARE("No other process is healthy and serving. Repair one, or restart %s yourself."),
   ONLY_PROCESS("%s is the only process. Restart it, or deploy it with muster.restart-single=true."),
   NO_RETEST_SPARE("The retest restarts %s once another process has been healthy for a while."),

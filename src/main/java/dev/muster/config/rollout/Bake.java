@@ -12,6 +12,7 @@ import dev.muster.store.core.Node;
 import dev.muster.store.core.NodeLifetime;
 import dev.muster.store.core.Path;
 import dev.muster.store.core.State;
+import dev.muster.store.namespace.NamespaceNodes;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -228,6 +229,8 @@ public record Bake(
         node == null
             ? new Change.Ensure(path(namespace), NodeLifetime.container())
             : new Change.Delete(path()));
+    // The namespace may have been deleted since the bake time was found.
+    changes.add(new Change.Require(new Guard.Exists(NamespaceNodes.path(namespace))));
     changes.add(new Change.Create(path(), next.encode(), attributes, lifetime, false));
     return changes;
   }

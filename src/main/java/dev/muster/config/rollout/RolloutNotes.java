@@ -31,6 +31,10 @@ public final class RolloutNotes {
 
   private RolloutNotes() {}
 
+  public static Path path(String namespace) {
+    return ALL.child(namespace);
+  }
+
   static List<Change> ofPlan(String namespace, RolloutPlan plan) {
     return create(namespace, Bytes.EMPTY, plan.addTo(TreePMap.empty()), RETENTION_MILLIS);
   }
@@ -68,7 +72,7 @@ public final class RolloutNotes {
 
   private static List<Change> create(
       String namespace, Bytes data, PSortedMap<String, String> attributes, long ttlMillis) {
-    Path folder = ALL.child(namespace);
+    Path folder = path(namespace);
     var lifetime = new NodeLifetime.Ttl(ttlMillis);
     return List.of(
         new Change.Ensure(folder, NodeLifetime.container()),
@@ -131,6 +135,6 @@ public final class RolloutNotes {
   }
 
   private static Stream<Node> notes(State state, String namespace) {
-    return state.tree().children(ALL.child(namespace)).values().stream();
+    return state.tree().children(path(namespace)).values().stream();
   }
 }

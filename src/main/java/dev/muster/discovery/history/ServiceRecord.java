@@ -32,7 +32,8 @@ public record ServiceRecord(
   static final ServiceRecord EMPTY =
       new ServiceRecord(0, ExpectedSize.NONE_MISSING, List.of(), List.of());
 
-  private static final StoredJson<ServiceRecord> JSON = new StoredJson<>(ServiceRecord.class);
+  private static final StoredJson<ServiceRecord> JSON =
+      new StoredJson<>(ServiceRecord.class).withUniqueKeys();
 
   /** The counts from a time until the next sample. */
   public record ServiceSample(long atMillis, int serving, int expected) {}

@@ -3,6 +3,7 @@ package dev.muster.discovery.instance;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.Nulls;
+import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.JsonToken;
@@ -50,6 +51,20 @@ public final class StoredJson<T> {
   public StoredJson(TypeReference<T> type) {
     reader = MAPPER.readerFor(type);
     writer = MAPPER.writerFor(type);
+  }
+
+  private StoredJson(ObjectReader reader, ObjectWriter writer) {
+    this.reader = reader;
+    this.writer = writer;
+  }
+
+  /**
+   * Returns a copy for JSON whose keys rarely repeat, such as ids. Jackson would otherwise copy its
+   * shared table of keys for each value that has a new one.
+   */
+  public StoredJson<T> withUniqueKeys() {
+    var factory = JsonFactory.builder().disable(JsonFactory.Feature.CANONICALIZE_FIELD_NAMES);
+    return new StoredJson<>(reader.with(factory.build()), writer);
   }
 
   /**

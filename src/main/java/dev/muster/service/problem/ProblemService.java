@@ -39,6 +39,7 @@ public class ProblemService {
   private final EffectiveConfigs configs;
   private final Finding.AddOns addOns;
   private final RequestProblems requests;
+  private final AccessProblems access;
   private final LoadProblems loads;
   private final DisplacedProcesses displaced;
   private final EndedServices ended;
@@ -72,6 +73,7 @@ public class ProblemService {
     this.displaced = displaced;
     this.ended = new EndedServices(subscriptions::consumers);
     this.requests = new RequestProblems(traffic, store.clock());
+    this.access = new AccessProblems(configs);
     this.loads = new LoadProblems(secrets);
   }
 
@@ -128,7 +130,7 @@ public class ProblemService {
       State state = store.local();
       var data = new DataProblems(store, state);
       List<Finding> found = data.find(scan == null ? Map.of() : scan.waits);
-      found.addAll(new AccessProblems(state, store.clock().millis()).find(configs));
+      found.addAll(access.find(state, store.clock().millis()));
       found.addAll(loads.find(state));
       found.addAll(requests.find(state));
       found.addAll(RestartProblems.find(state, configs, found));

@@ -2,7 +2,7 @@ package dev.muster.service.problem;
 
 import dev.muster.config.application.process.ClientProcess;
 import dev.muster.config.application.process.ContestedNames;
-import dev.muster.config.application.process.ProcessRecord.Kind;
+import dev.muster.config.application.process.Processes;
 import dev.muster.config.effective.EffectiveConfigs;
 import dev.muster.config.history.Releases;
 import dev.muster.config.history.Releases.Release;
@@ -28,13 +28,12 @@ import dev.muster.supervision.run.Run;
 import dev.muster.supervision.run.Runs;
 import dev.muster.supervision.run.Status;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * Names the processes that use other values than they should until they restart: those that lack a
@@ -89,14 +88,14 @@ record RestartProblems(State state, EffectiveConfigs configs, List<Finding> susp
    * Returns the applications in which a restart may be due. The statuses of all would take long.
    */
   private List<String> candidates(String namespace, Runs runs) {
-    boolean hasRetest = !Withdrawals.items(state, namespace).isEmpty();
-    Map<String, Boolean> known = new HashMap<>();
-    Predicate<String> wasPutOff = item -> known.computeIfAbsent(item, runs::mayBePutOff);
-    return runs.processes().all().stream()
-        .filter(each ->
-            hasRetest
-                || each.identity().kind() == Kind.READS_ONCE
-                || each.items().anyMatch(wasPutOff))
+    Processes processes = runs.processes();
+    List<String> putOff = runs.deliveredItems().filter(runs::mayBePutOff).toList();
+    Stream<ClientProcess> concerned =
+        Withdrawals.items(state, namespace).isEmpty()
+            ? Stream.concat(
+                processes.readingOnce().stream(), processes.concernedBy(putOff, List.of()).stream())
+            : processes.all().stream();
+    return concerned
         .map(ClientProcess::application)
         .filter(Objects::nonNull)
         .distinct()

@@ -17,7 +17,10 @@ import java.util.SortedSet;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/** Deletes expired TTL nodes, and containers whose last child was deleted. */
+/**
+ * Deletes expired TTL nodes, and containers whose last child was deleted. It scans them only if the
+ * tree has changed, or if one is due.
+ */
 public final class NodeReaper implements LeaderTask {
   /** Limits the nodes scanned per tick, so that other tasks can run. The next tick continues. */
   static final int SCANNED_PER_TICK_MAX = 10_000;
@@ -26,6 +29,9 @@ public final class NodeReaper implements LeaderTask {
   private static final int NODES_PER_IDLE_TICK = 500;
 
   static final int IDLE_TICKS_MAX = 20;
+
+  /** The longest pause, because a step of the cluster's clock can change a node's age. */
+  private static final long QUIET_MILLIS_MAX = 60_000;
 
   static final int COMMANDS_IN_FLIGHT_MAX = 256;
 
@@ -43,6 +49,12 @@ public final class NodeReaper implements LeaderTask {
   private @Nullable Path resumeAt;
 
   private int idleTicks;
+
+  /** The revision of the tree at the start of the latest scan, or -1. */
+  private long scannedRevision = -1;
+
+  /** The monotonic time until which no node of that scan expires. */
+  private long quietUntilMillis;
 
   /**
    * Creates the task.
@@ -63,6 +75,7 @@ public final class NodeReaper implements LeaderTask {
   @Override
   public synchronized void begin(LeaderTerm newTerm) {
     leaderTerm = newTerm;
+    scannedRevision = -1;
     resumeAt = null;
     inFlight.clear();
   }
@@ -79,6 +92,15 @@ public final class NodeReaper implements LeaderTask {
       return;
     }
     State state = store.local();
+    long nowMillis = clock.monotonicMillis();
+    if (resumeAt == null) {
+      long revision = state.tree().root().stat().subtreeRevision();
+      if (revision == scannedRevision && nowMillis < quietUntilMillis) {
+        return;
+      }
+      scannedRevision = revision;
+      quietUntilMillis = nowMillis + QUIET_MILLIS_MAX;
+    }
     SortedSet<Path> all = state.tree().expirable();
     int scanned = 0;
     for (Path path : resumeAt == null ? all : all.tailSet(resumeAt)) {
@@ -87,7 +109,9 @@ public final class NodeReaper implements LeaderTask {
         return;
       }
       Node node = state.tree().find(path);
-      if (node != null && isExpired(path, node) && !inFlight.contains(path)) {
+      long leftMillis = node == null ? Long.MAX_VALUE : millisLeft(path, node);
+      quietUntilMillis = nowMillis + Math.min(quietUntilMillis - nowMillis, leftMillis);
+      if (node != null && leftMillis < 0 && !inFlight.contains(path)) {
         proposeDelete(path, node);
       }
     }
@@ -95,19 +119,21 @@ public final class NodeReaper implements LeaderTask {
     idleTicks = Math.min(IDLE_TICKS_MAX, all.size() / NODES_PER_IDLE_TICK);
   }
 
-  private boolean isExpired(Path path, Node node) {
+  /** Returns how long a node stays unless it changes. That is negative once it has expired. */
+  private long millisLeft(Path path, Node node) {
     Stat stat = node.stat();
     if (!node.children().isEmpty()) {
-      return false;
+      return Long.MAX_VALUE;
     }
+    long childlessMillis = clock.ageMillis(stat.childrenMillis());
     if (stat.lifetime() instanceof NodeLifetime.Ttl ttl) {
-      return Math.min(
-              clock.ageMillis(stat.modifiedMillis()), clock.ageMillis(stat.childrenMillis()))
-          > ttl.ttlMillis();
+      return ttl.ttlMillis() - Math.min(clock.ageMillis(stat.modifiedMillis()), childlessMillis);
     }
     boolean hadChildren = stat.childrenCreated() != 0;
-    boolean gracePassed = clock.ageMillis(stat.childrenMillis()) > graceMillis;
-    return isShortLived.test(path) ? hadChildren || gracePassed : hadChildren && gracePassed;
+    if (isShortLived.test(path)) {
+      return hadChildren ? -1 : graceMillis - childlessMillis;
+    }
+    return hadChildren ? graceMillis - childlessMillis : Long.MAX_VALUE;
   }
 
   private void proposeDelete(Path path, Node node) {

@@ -99,6 +99,10 @@ public final class NamespaceNodes {
     return PROCESSES.child(name);
   }
 
+  public static Path deliveries(String name) {
+    return DELIVERIES.child(name);
+  }
+
   public static Path reads(String name) {
     return READS.child(name);
   }

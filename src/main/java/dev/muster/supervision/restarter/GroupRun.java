@@ -23,7 +23,10 @@ record GroupRun(Uptake uptake, Presence presence, @Nullable Long servingMillis, 
     RUNNING,
     /** It is out of traffic without a permit: for an operator, or to shut down. */
     DRAINED,
-    /** It is silent, but the leader is so new that the process may only have yet to find it. */
+    /**
+     * The leader has not heard of it, but that proves nothing: the leader is so new that the
+     * process may have yet to find it, or a node has not said which clients it has.
+     */
     AWAITED,
     /** It has ended, has committed its exit, or is silent. */
     GONE

@@ -100,8 +100,9 @@ final class ServiceWatch {
   private Presence presence(Run run, boolean registers) {
     if (!run.isAlive()) {
       return Presence.GONE;
-    } else if (isSilent(run)) {
-      return watchedMillis < RECONNECT_MILLIS ? Presence.AWAITED : Presence.GONE;
+    } else if (isMissed(run)) {
+      boolean isSilent = watchedMillis >= RECONNECT_MILLIS && contacts.areComplete();
+      return isSilent ? Presence.GONE : Presence.AWAITED;
     } else if (run.phase() == Run.Phase.DRAINING && !permitMillis.containsKey(run.client())) {
       return Presence.DRAINED;
     }
@@ -116,11 +117,11 @@ final class ServiceWatch {
    * A process that only registers may have read its configuration once, and so is never heard. One
    * that has just started may be newer than the latest collection of contacts.
    */
-  private boolean isSilent(Run run) {
+  private boolean isMissed(Run run) {
     return run.process() != null
         && (run.consent() != null || !run.isRegistered())
         && clock.ageMillis(run.start().millis()) >= Contacts.SILENCE_MILLIS
-        && contacts.isSilent(namespace, run.process());
+        && contacts.isMissed(namespace, run.process());
   }
 
   private boolean serves(Run run, boolean judgesRequests) {

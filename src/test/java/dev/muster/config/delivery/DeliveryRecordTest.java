@@ -18,7 +18,7 @@ class DeliveryRecordTest {
         new DeliveryRecord(
             "web", 7, Result.FAILED, FailureKind.FAILED_START, "other", UnusedKeys.NONE, 1_000);
 
-    String line = Deliveries.encode(List.of(record)).strip();
+    String line = Deliveries.encode(List.of(record)).utf8().strip();
 
     assertEquals(record, DeliveryRecord.parse(line));
     assertEquals("7 +1000 failed web other", line);

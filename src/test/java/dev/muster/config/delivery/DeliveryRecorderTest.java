@@ -23,7 +23,12 @@ import dev.muster.config.secret.TestMasterKeys;
 import dev.muster.error.ErrorCode;
 import dev.muster.format.selector.Selector;
 import dev.muster.store.core.Bytes;
+import dev.muster.store.core.Change;
+import dev.muster.store.core.Command;
 import dev.muster.store.core.Node;
+import dev.muster.store.core.NodeLifetime;
+import dev.muster.store.core.Path;
+import dev.muster.store.core.Reply;
 import dev.muster.store.core.State;
 import dev.muster.store.replicated.UnavailableException;
 import java.util.ArrayList;
@@ -37,6 +42,7 @@ import java.util.concurrent.CompletionException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.pcollections.TreePMap;
 
 /** Tests how deliveries and reports are validated, batched and stored. */
 class DeliveryRecorderTest extends DeliveryFixture {
@@ -262,6 +268,18 @@ class DeliveryRecorderTest extends DeliveryFixture {
   }
 
   @Test
+  void aQueuedRecordVouchesForNoOtherRevision() {
+    long revision = put("y", "1");
+    CompletableFuture<WriteResult> known = one.recordReport("n", "y", "web", revision, null);
+    one.recordSent("n", "y", "cart", 0, revision + 100);
+    CompletableFuture<WriteResult> unknown =
+        one.recordReport("n", "y", "cart", revision + 100, null);
+    runScheduled();
+    assertInstanceOf(WriteResult.Written.class, known.join());
+    assertEquals(ErrorCode.UNKNOWN_RELEASE, ((WriteResult.Rejected) unknown.join()).code());
+  }
+
+  @Test
   void acceptsReportForAbortedCanary() {
     RolloutWriter rollouts = new RolloutWriter(store);
     put("y", "1");
@@ -293,10 +311,15 @@ class DeliveryRecorderTest extends DeliveryFixture {
 
   @Test
   void recreatedNamespaceHasNoOldRecords() {
-    reportApplied(one, "web", 7);
-    runScheduled();
-    Namespaces namespaces = new Namespaces(store);
-    namespaces.delete("n", true, NONE).join();
+    new Namespaces(store).delete("n", true, NONE).join();
+    // Release 0.10.0 leaves a deleted namespace's pages behind.
+    Path pages = Deliveries.of("n", "a/x").child("one");
+    List<Change> leftOver =
+        List.of(
+            new Change.Ensure(pages, NodeLifetime.container()),
+            new Change.Put(pages.child("p0"), Bytes.utf8("7 1 applied web \n"), TreePMap.empty()));
+    assertInstanceOf(
+        Reply.Done.class, store.submit(new Command.Transact(List.of(), leftOver)).join());
     publish();
     assertEquals(List.of(), statusLines());
     reportApplied(one, "cart", 9);

@@ -124,7 +124,7 @@ public final class ShopNamespace implements AutoCloseable {
 
   /** Records that an application reads in this way. */
   public ShopNamespace observe(String app, ObservedRead read) {
-    Path path = read.path(NAMESPACE, app);
+    Path path = ObservedRead.path(NAMESPACE, app, read.encode());
     submit(
         new Change.Ensure(path.parent(), NodeLifetime.persistent()),
         new Change.Put(path, read.encode(), TreePMap.empty()));

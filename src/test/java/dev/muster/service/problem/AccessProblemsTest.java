@@ -1,11 +1,14 @@
 package dev.muster.service.problem;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.muster.access.identity.Identity.Kind;
 import dev.muster.access.token.Tokens;
 import dev.muster.certificate.Validity;
+import dev.muster.config.application.process.ContestedNames;
 import dev.muster.config.application.process.ManualProcesses;
+import dev.muster.config.application.process.ProcessIndex;
 import dev.muster.config.application.process.ProcessRecord;
 import dev.muster.config.application.process.ProcessRecord.Identity;
 import dev.muster.config.application.process.Reading;
@@ -33,6 +36,8 @@ class AccessProblemsTest {
   private long now = 100 * DAY;
   private final LocalStore store = new LocalStore(() -> now, Runnable::run);
   private final TeamProcesses team = new TeamProcesses(store);
+  private final EffectiveConfigs configs = new EffectiveConfigs(new Secrets(MasterKeys.NONE));
+  private final AccessProblems scanner = new AccessProblems(configs);
   private Identity process;
 
   @BeforeEach
@@ -59,6 +64,61 @@ class AccessProblemsTest {
     assertEquals(List.of("APPLICATION_DENIED till [till]"), problems());
     team.start("till", "new", true);
     assertEquals(List.of(), problems());
+  }
+
+  @Test
+  void aVerdictIsNotKeptBeyondADeadlineOfItsToken() {
+    long expiresMillis = now + 20 * DAY;
+    now = expiresMillis - AccessProblems.NOTICE_MILLIS - 1;
+    assertEquals(List.of(), problems());
+    now++;
+    assertEquals(List.of("TOKEN_EXPIRING old [till]"), problems());
+    now = expiresMillis - 1;
+    assertEquals(List.of("TOKEN_EXPIRING old [till]"), problems());
+    now++;
+    assertEquals(List.of("APPLICATION_DENIED till [till]", "TOKEN_EXPIRED old [till]"), problems());
+    now--; // The clock steps back.
+    assertEquals(List.of("TOKEN_EXPIRING old [till]"), problems());
+  }
+
+  @Test
+  void aVerdictIsNotKeptBeyondADeadlineOfItsCertificate() {
+    connect(now, 5 * DAY);
+    now += DAY;
+    assertEquals(List.of(), problems());
+    now++;
+    assertEquals(List.of("CLIENT_CERTIFICATE_EXPIRING pay [pay]"), problems());
+    now += 4 * DAY - 1;
+    assertEquals(1, problems().size());
+    now++;
+    assertEquals(2, problems().size());
+  }
+
+  @Test
+  void aRevocationAndAContestedNameShowAtOnce() {
+    assertEquals(List.of(), problems());
+    ContestedNames.mark(store, "shop", process.client(), "laptop");
+    assertEquals(List.of("CLIENT_NAME_TAKEN till [till]"), problems());
+    team.submit(List.of(new Change.Delete(Tokens.PATH.child("old"))));
+    assertEquals(
+        List.of("APPLICATION_DENIED till [till]", "CLIENT_NAME_TAKEN till [till]"), problems());
+  }
+
+  @Test
+  void aScanVisitsOnlyTheApplicationThatHasChanged() {
+    for (int i = 0; i < 50; i++) {
+      team.start("app" + i, "new", true);
+    }
+    problems();
+
+    long before = ProcessIndex.visitCount();
+    now += 10_000;
+    scanner.find(store.local(), now);
+    assertEquals(before, ProcessIndex.visitCount());
+
+    team.start("app7", "old", true);
+    scanner.find(store.local(), now);
+    assertTrue(ProcessIndex.visitCount() - before < 10);
   }
 
   @Test
@@ -145,10 +205,12 @@ class AccessProblemsTest {
                 ProcessRecord.path("shop", process), Change.attributes(Map.of("ended", "true")))));
   }
 
+  /** Also checks that a node that has just started finds the same. */
   private List<String> problems() {
-    return new AccessProblems(store.local(), now)
-        .find(new EffectiveConfigs(new Secrets(MasterKeys.NONE))).stream()
-            .map(at -> at.kind() + " " + at.subject() + " " + at.applications())
-            .toList();
+    List<Finding> found = scanner.find(store.local(), now);
+    assertEquals(new AccessProblems(configs).find(store.local(), now), found);
+    return found.stream()
+        .map(at -> at.kind() + " " + at.subject() + " " + at.applications())
+        .toList();
   }
 }

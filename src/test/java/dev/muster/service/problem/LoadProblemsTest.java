@@ -87,6 +87,30 @@ class LoadProblemsTest {
   }
 
   @Test
+  void aChangeOfValuesAloneCanRepairACircle() {
+    put("cart.yaml", "muster.include: shared/db.yaml\nurl: ${host}");
+    run(CART);
+    put("shared/db.yaml", "host: db2");
+    assertEquals(List.of(), problems());
+
+    put("shared/db.yaml", "host: ${url}");
+    assertEquals(List.of("cart because an include or a reference is circular."), problems());
+    put("shared/db.yaml", "host: db3");
+    assertEquals(List.of(), problems());
+  }
+
+  @Test
+  void aScanAfterAPublishVisitsNoProcess() {
+    run(CART);
+    problems();
+    put("shared/db.yaml", "host: db2");
+
+    long before = ProcessIndex.visitCount();
+    assertEquals(List.of(), scanner.find(store.local()));
+    assertEquals(before, ProcessIndex.visitCount());
+  }
+
+  @Test
   void onlyRunningProcessesCount() {
     deleteInclude();
     assertEquals(List.of(), problems());

@@ -11,6 +11,7 @@ import dev.muster.store.core.NodeLifetime;
 import dev.muster.store.core.Path;
 import dev.muster.store.core.Reply;
 import dev.muster.store.replicated.LocalStore;
+import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -183,6 +184,25 @@ class NodeReaperTest {
     assertTrue(exists("/a"), "a long scan is followed by a pause");
     tickAfter(0); // the scan restarts from the beginning
     assertFalse(exists("/a"));
+  }
+
+  @Test
+  void scansAnUnchangedTreeOnlyWhenANodeIsDue() {
+    store.create("/t", new NodeLifetime.Ttl(TTL));
+    store.create("/c", NodeLifetime.container());
+    List<Path> scanned = new ArrayList<>();
+    var counting = new NodeReaper(store, path -> !scanned.add(path), GRACE, () -> clockMillis);
+    Command claim = LeaderTerm.claim(log.local(), "n1", 1);
+    counting.begin(new LeaderTerm(((Reply.Done) log.submitFromOtherNode(claim)).revision()));
+    counting.tick(0);
+
+    clockMillis += TTL - 1;
+    counting.tick(0);
+    assertEquals(List.of(Path.of("/c")), scanned);
+
+    clockMillis += 2;
+    counting.tick(0);
+    assertFalse(exists("/t"));
   }
 
   @Test

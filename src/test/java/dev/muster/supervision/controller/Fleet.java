@@ -109,7 +109,7 @@ final class Fleet implements AutoCloseable {
   final Author author = new Author(this);
   final Instances instances = new Instances(this);
 
-  private final ManualProcesses processes = new ManualProcesses(store);
+  final ManualProcesses processes = new ManualProcesses(store);
   final OptIns optIns = new OptIns(this, processes.contacts);
   private final PodClients clients = new PodClients(this, processes);
   private final MutualWaits mutualWaits = new MutualWaits(this);

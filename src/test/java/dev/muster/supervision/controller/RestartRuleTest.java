@@ -59,6 +59,27 @@ class RestartRuleTest extends SupervisedFleet {
   }
 
   @Test
+  @Tag("gate")
+  void theProcessesOfANodeThatDoesNotRespondAreNotLost() {
+    deploy(3, "cart");
+    Predicate<Pod> change = write("cart.yml");
+    await(5, () -> slots.stream().anyMatch(change.and(this::serves)));
+
+    fleet.processes.nodeResponds = false;
+    run(2 * MINUTE);
+    assertRestarts(1);
+    assertEquals(
+        Stage.RUNNING,
+        fleet.optIns.restarts().records("cart").getFirst().progress().stage(),
+        this::describe);
+
+    fleet.processes.nodeResponds = true;
+    awaitAll(10, change);
+    assertRestarts(3);
+    assertEquals(1, downMax);
+  }
+
+  @Test
   void aSharedFileIsTriedInFourApplicationsAndAnUndoDoesNotQueue() {
     deploy(2, "a", "b", "c", "d", "e", "f", "cart");
     awaitAll(10, write("cart.yml").or(pod -> !pod.application.equals("cart")));

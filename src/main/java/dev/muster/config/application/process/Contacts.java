@@ -3,6 +3,7 @@ package dev.muster.config.application.process;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.LongSupplier;
+import java.util.stream.Stream;
 
 /**
  * Remembers the leader's latest {@link Presence}s. They show a crash sooner than a process's record
@@ -57,12 +58,25 @@ public final class Contacts {
         && !has(all.get(0), namespace, process);
   }
 
-  /** Returns whether no node has been in contact with a process for {@link #SILENCE_MILLIS}. */
-  public boolean isSilent(String namespace, ClientProcess process) {
+  /**
+   * Returns whether no collection has found a process for {@link #SILENCE_MILLIS}. That proves its
+   * silence only if those collections {@linkplain #areComplete are complete}.
+   */
+  public boolean isMissed(String namespace, ClientProcess process) {
     List<Sample> all = samples;
     return all.size() > 1
-        && all.get(0).millis - all.get(all.size() - 1).millis >= SILENCE_MILLIS
-        && all.subList(0, all.size() - 1).stream().noneMatch(each -> has(each, namespace, process));
+        && all.getFirst().millis - all.getLast().millis >= SILENCE_MILLIS
+        && recent(all).noneMatch(each -> has(each, namespace, process));
+  }
+
+  /** Returns whether every node has responded to every collection for {@link #SILENCE_MILLIS}. */
+  public boolean areComplete() {
+    List<Sample> all = samples;
+    return all.size() > 1 && recent(all).allMatch(each -> each.presence.isComplete());
+  }
+
+  private static Stream<Sample> recent(List<Sample> all) {
+    return all.subList(0, all.size() - 1).stream();
   }
 
   private static boolean has(Sample sample, String namespace, ClientProcess process) {

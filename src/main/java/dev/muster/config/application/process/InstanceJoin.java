@@ -102,7 +102,7 @@ final class InstanceJoin {
 
   /** Returns the ids and addresses that a client's name may refer to. */
   private static Stream<String> names(String client) {
-    return Stream.of(client, host(client)).distinct();
+    return client.indexOf('@') < 0 ? Stream.of(client) : Stream.of(client, host(client));
   }
 
   private static String host(String client) {

@@ -4,6 +4,7 @@ import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import dev.muster.config.ChangedChildren;
 import dev.muster.config.ProcessNodes;
+import dev.muster.config.application.process.ProcessRecord.Kind;
 import dev.muster.store.core.Node;
 import dev.muster.store.core.State;
 import dev.muster.store.namespace.NamespaceNodes;
@@ -19,6 +20,8 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.pcollections.HashTreePSet;
+import org.pcollections.PSet;
 import org.pcollections.PSortedMap;
 import org.pcollections.TreePMap;
 
@@ -49,12 +52,16 @@ public final class ProcessIndex {
   private final ClientIndex<String> byApplication;
   private final ClientIndex<String> byLink;
 
+  /** The clients that have a process of the kind {@link Kind#READS_ONCE}. */
+  private final PSet<String> readingOnce;
+
   private ProcessIndex() {
     this.records = Map.of();
     this.byClient = TreePMap.empty();
     this.byItem = new ClientIndex<>(ProcessIndex::items);
     this.byApplication = new ClientIndex<>(each -> Stream.of(each.identity().application()));
     this.byLink = new ClientIndex<>(InstanceJoin::links);
+    this.readingOnce = HashTreePSet.empty();
   }
 
   private ProcessIndex(ProcessIndex previous, State state, String namespace) {
@@ -63,6 +70,7 @@ public final class ProcessIndex {
     var items = previous.byItem;
     var applications = previous.byApplication;
     var links = previous.byLink;
+    var once = previous.readingOnce;
     for (String client : changedClients(previous.records, records)) {
       List<ClientProcess> before = previous.ofClient(client);
       List<ClientProcess> after = decode(ProcessNodes.of(state, namespace, client));
@@ -70,11 +78,15 @@ public final class ProcessIndex {
       items = items.update(client, before, after);
       applications = applications.update(client, before, after);
       links = links.update(client, before, after);
+      boolean readsOnce =
+          after.stream().anyMatch(each -> each.identity().kind() == Kind.READS_ONCE);
+      once = readsOnce ? once.plus(client) : once.minus(client);
     }
     this.byClient = clients;
     this.byItem = items;
     this.byApplication = applications;
     this.byLink = links;
+    this.readingOnce = once;
   }
 
   /**
@@ -150,6 +162,10 @@ public final class ProcessIndex {
 
   Set<String> clients() {
     return byClient.keySet();
+  }
+
+  Set<String> readingOnce() {
+    return readingOnce;
   }
 
   public List<ClientProcess> ofClient(String client) {

@@ -1,15 +1,11 @@
 package dev.muster.config.application.process;
 
 import dev.muster.config.ParseExecutor;
-import dev.muster.config.ProcessNodes;
-import dev.muster.config.application.process.ProcessRecord.Kind;
 import dev.muster.config.delivery.Deliveries;
 import dev.muster.config.delivery.DeliveryQuota;
 import dev.muster.store.core.Change;
 import dev.muster.store.core.Command;
 import dev.muster.store.core.Guard;
-import dev.muster.store.core.Node;
-import dev.muster.store.core.Path;
 import dev.muster.store.core.State;
 import dev.muster.store.leader.LeaderTask;
 import dev.muster.store.leader.LeaderTerm;
@@ -17,7 +13,6 @@ import dev.muster.store.namespace.NamespaceNodes;
 import dev.muster.store.replicated.ReplicatedStore;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -26,7 +21,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
-import org.pcollections.TreePMap;
 
 /**
  * A leader task that marks the processes that have ended, and later forgets them. A process runs as
@@ -40,9 +34,6 @@ import org.pcollections.TreePMap;
 public final class ProcessReaper implements LeaderTask {
   public static final long ROUND_MILLIS = 3_000;
 
-  /** The records of one namespace that a round changes. */
-  private static final int CHANGES_MAX = 2_000;
-
   /** The pause after a search of all delivery records has found none to free. */
   private static final long FRUITLESS_PAUSE_MILLIS = 30_000;
 
@@ -53,13 +44,6 @@ public final class ProcessReaper implements LeaderTask {
   private Term term = new Term(new LeaderTerm(0));
   private CompletableFuture<?> round = CompletableFuture.completedFuture(null);
   private long nextRoundMillis;
-
-  /**
-   * When this leader last had evidence that a process runs, and whether it had an instance.
-   *
-   * @param application the last one that it was known to run
-   */
-  private record Evidence(long millis, boolean hadInstance, @Nullable String application) {}
 
   public ProcessReaper(
       ReplicatedStore store,
@@ -109,10 +93,12 @@ public final class ProcessReaper implements LeaderTask {
   /** What one term has observed. Only one round at a time uses it. */
   private final class Term {
     private final LeaderTerm leaderTerm;
-    private Map<Path, Evidence> evidence = new HashMap<>();
+    private final Map<String, ProcessCensus> byNamespace = new HashMap<>();
 
-    /** In how many rounds each client that has only made {@link SingleReads} was heard. */
-    private Map<Path, Integer> readRounds = new HashMap<>();
+    /** When a node last failed to respond, and since when one has in every round; or null. */
+    private @Nullable Long incompleteMillis;
+
+    private @Nullable Long incompleteSinceMillis;
 
     private long nextSearchMillis;
 
@@ -122,50 +108,28 @@ public final class ProcessReaper implements LeaderTask {
 
     List<Command> plan(Presence found, long nowMillis) {
       State state = store.local();
-      Map<Path, Evidence> next = new HashMap<>();
-      Map<Path, Integer> nextReadRounds = new HashMap<>();
-      List<List<Change>> transactions = new ArrayList<>();
-      for (String namespace : state.tree().children(NamespaceNodes.PROCESSES).keySet()) {
-        Processes processes = Processes.of(state, namespace, decoder);
-        ReadWriter reads = new ReadWriter(store, state, namespace);
-        Set<String> running = new HashSet<>();
-        for (ClientProcess process : processes.all()) {
-          Path path = ProcessRecord.path(namespace, process.identity());
-          Node node = Objects.requireNonNull(state.tree().find(path));
-          Evidence last = evidence.getOrDefault(path, new Evidence(nowMillis, false, null));
-          String application =
-              process.application() == null ? last.application : process.application();
-          boolean isAlone = processes.ofClient(process.client()).size() == 1;
-          boolean hasInstance = !process.instances().isEmpty();
-          boolean wasHeard = found.wasHeard(namespace, process.records().get(0));
-          if (SingleReads.isMarked(node)) {
-            int rounds = readRounds.getOrDefault(path, 0) + (wasHeard ? 1 : 0);
-            nextReadRounds.put(path, rounds);
-            wasHeard = rounds >= SingleReads.POLLING_ROUNDS;
-          }
-          if ((hasInstance && !processes.mayLackInstance(process))
-              || wasHeard
-              || (isAlone && found.isWatching(namespace, process.client()))) {
-            next.put(path, new Evidence(nowMillis, hasInstance, application));
-          } else if (!process.isEnded()
-              && !hasEnded(process, processes, node, last, found, nowMillis)) {
-            next.put(path, last);
-          } else {
-            continue;
-          }
-          process.records().forEach(record -> running.add(record.identity().nodeName()));
-          new ReadAttribution(state, namespace, processes, process).addTo(reads, application);
-        }
-        transactions.add(update(state, namespace, running));
-        List<Change> changes = reads.changes();
-        if (!changes.isEmpty()) {
-          changes.add(new Change.Require(new Guard.Exists(NamespaceNodes.path(namespace))));
-          transactions.add(changes);
-        }
+      if (found.isComplete()) {
+        incompleteSinceMillis = null;
+      } else {
+        incompleteMillis = nowMillis;
+        incompleteSinceMillis = Objects.requireNonNullElse(incompleteSinceMillis, nowMillis);
       }
-      evidence = next;
-      readRounds = nextReadRounds;
-      transactions.addAll(forgetDeliveries(state, found, nowMillis));
+      long completeMillis =
+          incompleteMillis == null ? Long.MAX_VALUE : nowMillis - incompleteMillis;
+      Set<String> namespaces = state.tree().children(NamespaceNodes.PROCESSES).keySet();
+      byNamespace.keySet().retainAll(namespaces);
+      var round = new ProcessCensus.Round(state, found, nowMillis, completeMillis);
+      List<List<Change>> transactions = new ArrayList<>();
+      for (String namespace : namespaces) {
+        ProcessCensus census =
+            byNamespace.computeIfAbsent(namespace, name -> new ProcessCensus(store, name));
+        transactions.addAll(census.advance(round, Processes.of(state, namespace, decoder)));
+      }
+      // A client may be watching on a node that does not respond, unless that has lasted long.
+      if (incompleteSinceMillis == null
+          || nowMillis - incompleteSinceMillis >= ProcessLimits.SILENCE_MILLIS) {
+        transactions.addAll(forgetDeliveries(state, found, nowMillis));
+      }
       List<Guard> fence = List.of(leaderTerm.fence());
       return transactions.stream()
           .filter(changes -> !changes.isEmpty())
@@ -196,70 +160,5 @@ public final class ProcessReaper implements LeaderTask {
       }
       return transactions;
     }
-  }
-
-  /**
-   * Decides about a process that has no instance of its own, and that no node is in contact with.
-   */
-  private boolean hasEnded(
-      ClientProcess process,
-      Processes processes,
-      Node node,
-      Evidence last,
-      Presence found,
-      long nowMillis) {
-    if (last.hadInstance && found.isComplete()) {
-      return true;
-    }
-    long silentMillis = nowMillis - last.millis;
-    Kind kind = process.identity().kind();
-    // A watch does not show which of a client's applications it is for, so their polls must.
-    if (kind == Kind.OWN
-        && found.isComplete()
-        && processes.ofClient(process.client()).size() == 1) {
-      return silentMillis >= ProcessLimits.OWN_SILENCE_MILLIS;
-    }
-    // If the application's processes register, then this one would have by now.
-    String application = process.application();
-    boolean isUnobservable =
-        kind == Kind.READS_ONCE
-            && !last.hadInstance
-            && (application == null || processes.instances(application).isEmpty());
-    return silentMillis >= ProcessLimits.SILENCE_MILLIS
-        && (!isUnobservable || ageMillis(node) >= ProcessLimits.UNOBSERVED_MILLIS);
-  }
-
-  /** Returns the changes that mark, revive or delete the records of a namespace. */
-  private List<Change> update(State state, String namespace, Set<String> running) {
-    long capacityBytes = store.capacityBytes();
-    boolean isShort =
-        Processes.freeBytes(state, capacityBytes)
-                < capacityBytes / ProcessLimits.PROCESS_BUDGET_DIVISOR / 2
-            || DeliveryQuota.isShort(state, capacityBytes);
-    Path folder = NamespaceNodes.processes(namespace);
-    List<Change> changes = new ArrayList<>();
-    for (Map.Entry<String, Node> child : state.tree().children(folder).entrySet()) {
-      Path path = folder.trustedChild(child.getKey());
-      Node node = child.getValue();
-      boolean runs = running.contains(child.getKey());
-      Change change = null;
-      if (runs == ProcessRecord.isEnded(node)) {
-        change =
-            new Change.SetAttributes(
-                path, runs ? TreePMap.empty() : TreePMap.singleton(ProcessNodes.ENDED, "true"));
-      } else if (!runs && (isShort || ageMillis(node) >= ProcessLimits.ENDED_RETENTION_MILLIS)) {
-        change = new Change.Delete(path);
-      }
-      if (change != null && changes.size() < CHANGES_MAX) {
-        // The client may have returned meanwhile.
-        changes.add(new Change.Require(new Guard.Modified(path, node.stat().modifiedRevision())));
-        changes.add(change);
-      }
-    }
-    return changes;
-  }
-
-  private long ageMillis(Node node) {
-    return store.clock().ageMillis(node.stat().modifiedMillis());
   }
 }

@@ -156,7 +156,12 @@ public record ProcessRecord(
   }
 
   boolean reads(String item) {
-    return readings.values().stream().anyMatch(reading -> reading.revisions().containsKey(item));
+    for (Reading reading : readings.values()) {
+      if (reading.revisions().containsKey(item)) {
+        return true;
+      }
+    }
+    return false;
   }
 
   /** Returns whether the record already has a reading, so that it need not be written. */

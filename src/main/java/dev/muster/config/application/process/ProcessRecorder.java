@@ -23,7 +23,6 @@ import dev.muster.store.replicated.write.LargeTransactions;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -32,6 +31,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 import org.pcollections.TreePMap;
 
@@ -59,8 +59,10 @@ public final class ProcessRecorder implements AutoCloseable {
   private CompletableFuture<?> inFlight = CompletableFuture.completedFuture(null);
   private long pausedUntilMillis = Long.MIN_VALUE;
 
-  /** The node names of the records whose clients have sent a request since the leader asked. */
-  private final Set<Presence.Name> heard = ConcurrentHashMap.newKeySet();
+  /** The records whose clients have sent a request since the leader asked. */
+  private final Set<Heard> heard = ConcurrentHashMap.newKeySet();
+
+  private record Heard(String namespace, String client, String application) {}
 
   private record Sighting(
       String namespace, Identity identity, Reading reading, boolean isStart, boolean isSingleRead) {
@@ -174,15 +176,19 @@ public final class ProcessRecorder implements AutoCloseable {
 
   /** Returns whether a client's report on an item leaves nothing to record. */
   public boolean covers(String namespace, String client, String item) {
-    return ProcessRecord.nodesOf(store.local(), namespace, client)
-        .map(ProcessRecord::of)
-        .anyMatch(record -> record.isPartial() || record.reads(item));
+    for (Node node : ProcessNodes.of(store.local(), namespace, client)) {
+      ProcessRecord record = ProcessRecord.of(node);
+      if (record.isPartial() || record.reads(item)) {
+        return true;
+      }
+    }
+    return false;
   }
 
   /** Notes that a client still runs. Writes nothing. */
   public void markHeard(String namespace, Identity identity) {
     if (heard.size() < Heap.scaled(ProcessLimits.PENDING_MAX)) {
-      heard.add(new Presence.Name(namespace, identity.nodeName()));
+      heard.add(new Heard(namespace, identity.client(), identity.application()));
     }
   }
 
@@ -191,11 +197,12 @@ public final class ProcessRecorder implements AutoCloseable {
     return ProcessNodes.isRunning(store.local(), namespace, client);
   }
 
-  /** Returns and forgets the names of the records whose clients have sent a request. */
-  Set<Presence.Name> takeHeard() {
-    Set<Presence.Name> names = new HashSet<>(heard);
-    heard.removeAll(names);
-    return names;
+  /** Passes on and forgets the namespace and the name of each record that has been heard of. */
+  void takeHeard(BiConsumer<String, String> action) {
+    for (Heard each : heard) {
+      heard.remove(each);
+      action.accept(each.namespace, ProcessNodes.name(each.client, each.application));
+    }
   }
 
   private synchronized void enqueue(List<Sighting> sightings) {

@@ -2,12 +2,14 @@ package dev.muster.config.application.process;
 
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
+import dev.muster.config.ChangedChildren;
 import dev.muster.config.application.process.ProcessRecord.Kind;
 import dev.muster.store.core.Node;
 import dev.muster.store.core.Path;
 import dev.muster.store.core.State;
 import dev.muster.store.namespace.NamespaceNodes;
 import java.util.Collection;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -36,7 +38,7 @@ public final class Processes {
           .maximumSize(CACHED_NAMESPACES_MAX)
           .build();
 
-  static final Processes EMPTY = new Processes();
+  public static final Processes EMPTY = new Processes();
 
   private final long revision;
   private final long trustRevision;
@@ -147,6 +149,27 @@ public final class Processes {
   /** Returns all processes, including those that have recently ended, sorted by client. */
   public List<ClientProcess> all() {
     return ProcessIndex.visit(byClient.values().stream().flatMap(List::stream).toList());
+  }
+
+  /**
+   * Returns the clients whose records or instances differ in an earlier result, and those that
+   * share an instance with one of them, because that affects {@link #mayLackInstance}.
+   */
+  public Set<String> changedSince(Processes earlier) {
+    Set<String> clients = ChangedChildren.between(earlier.byClient, byClient);
+    clients.addAll(index.changedClients(earlier.index));
+    Set<RegisteredInstance> instances = new HashSet<>();
+    for (String client : clients) {
+      ofClient(client).forEach(process -> instances.addAll(process.instances()));
+    }
+    instances.forEach(instance -> clients.addAll(byInstance.get(instance)));
+    return clients;
+  }
+
+  /** Returns the processes of the clients that read only when they start. */
+  public List<ClientProcess> readingOnce() {
+    return ProcessIndex.visit(
+        index.readingOnce().stream().map(this::ofClient).flatMap(List::stream).toList());
   }
 
   /** Like {@link ProcessIndex#concernedBy}, with their instances. */

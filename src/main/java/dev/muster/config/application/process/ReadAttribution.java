@@ -16,14 +16,19 @@ import org.jspecify.annotations.Nullable;
  * that is named after a service on the host therefore belongs to that service.
  */
 record ReadAttribution(State state, String namespace, Processes processes, ClientProcess process) {
+  /** Returns whether a process may stand for several applications on one host. */
+  static boolean isHost(ClientProcess process) {
+    Identity identity = process.identity();
+    return identity.kind() == Kind.FOREIGN && identity.application().isEmpty();
+  }
+
   /**
    * Adds the reads, and retracts those that turn out to be another application's.
    *
    * @param lastApplication the process's application, or else the one that it last seemed to run
    */
   void addTo(ReadWriter reads, @Nullable String lastApplication) {
-    Identity identity = process.identity();
-    boolean isHost = identity.kind() == Kind.FOREIGN && identity.application().isEmpty();
+    boolean isHost = isHost(process);
     for (Reading reading : process.readings().toList()) {
       String namesake = isHost && !reading.isEffective() ? namesake(reading) : null;
       String application = namesake != null ? namesake : process.application();
@@ -51,7 +56,7 @@ record ReadAttribution(State state, String namespace, Processes processes, Clien
           return instance.service();
         }
       }
-      if (state.tree().find(reading.read(namespace).path(namespace, name)) != null) {
+      if (state.tree().find(reading.path(namespace, name)) != null) {
         return name;
       }
     }

@@ -46,9 +46,8 @@ final class ReadWriter {
         || writtenBytes > Limits.ENTRY_BYTES_MAX / 4) {
       return;
     }
-    ObservedRead read = reading.read(namespace);
-    Path path = read.path(namespace, application);
-    Bytes data = read.encode();
+    Path path = reading.path(namespace, application);
+    Bytes data = Bytes.utf8(reading.request());
     long bytes = data.length() + 2L * Limits.NODE_OVERHEAD_BYTES;
     Node existing = state.tree().find(path);
     if (existing != null) {
@@ -79,9 +78,7 @@ final class ReadWriter {
 
   /** Deletes a read that was attributed in error, unless another process adds it too. */
   void retract(String application, Reading reading) {
-    retracted.put(
-        List.of(application, reading.request()),
-        reading.read(namespace).path(namespace, application));
+    retracted.put(List.of(application, reading.request()), reading.path(namespace, application));
   }
 
   /** Returns a mutable list of the changes. */

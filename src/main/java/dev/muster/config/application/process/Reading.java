@@ -1,8 +1,14 @@
 package dev.muster.config.application.process;
 
+import com.github.benmanes.caffeine.cache.Cache;
+import com.github.benmanes.caffeine.cache.Caffeine;
 import dev.muster.config.application.ObservedRead;
 import dev.muster.config.effective.layer.ClientSpec;
+import dev.muster.store.core.Bytes;
+import dev.muster.store.core.Path;
+import dev.muster.store.memory.Heap;
 import java.util.Collections;
+import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -19,6 +25,16 @@ import org.jspecify.annotations.Nullable;
 public record Reading(
     String request, SortedMap<String, String> labels, SortedMap<String, Long> revisions) {
 
+  private static final int DECODED_CHARS_MAX = 500_000;
+
+  /** The decoded requests by their namespace and text, which many processes share. */
+  private static final Cache<List<String>, ObservedRead> DECODED =
+      Caffeine.newBuilder()
+          .executor(Runnable::run)
+          .maximumWeight(Heap.scaled(DECODED_CHARS_MAX))
+          .weigher((List<String> key, ObservedRead read) -> key.getLast().length())
+          .build();
+
   public static Reading ofItem(String item, long revision) {
     return new Reading(
         new ObservedRead.Item(item).encode().utf8(),
@@ -33,13 +49,20 @@ public record Reading(
 
   /** Returns the request for an effective configuration, or null if this is a single item. */
   public @Nullable ClientSpec spec(String namespace) {
-    return read(namespace) instanceof ObservedRead.Effective effective
-        ? effective.client().withLabels(labels)
-        : null;
+    if (!(read(namespace) instanceof ObservedRead.Effective(ClientSpec client))) {
+      return null;
+    }
+    return labels.isEmpty() ? client : client.withLabels(labels);
+  }
+
+  /** Returns the path at which the request is recorded for an application. */
+  Path path(String namespace, String application) {
+    return ObservedRead.path(namespace, application, Bytes.utf8(request));
   }
 
   ObservedRead read(String namespace) {
-    return ObservedRead.decode(namespace, request);
+    return DECODED.get(
+        List.of(namespace, request), key -> ObservedRead.decode(key.getFirst(), key.getLast()));
   }
 
   public boolean isEffective() {

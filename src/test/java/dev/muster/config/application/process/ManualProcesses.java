@@ -4,10 +4,10 @@ import dev.muster.config.application.process.ProcessRecord.Identity;
 import dev.muster.service.config.rollout.RegisteredInstances;
 import dev.muster.store.leader.LeaderTerm;
 import dev.muster.store.replicated.ReplicatedStore;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 
 /** A node's recorder of processes and the leader's reaper, which run only when a test says so. */
 public final class ManualProcesses {
@@ -15,7 +15,10 @@ public final class ManualProcesses {
   private final ProcessReaper reaper;
   public final Contacts contacts;
   private long nowMillis;
-  private List<Presence.Name> watching = List.of();
+  private Consumer<BiConsumer<String, String>> watching = add -> {};
+
+  /** If false, the node that has all clients misses the timeout of the leader's query. */
+  public boolean nodeResponds = true;
 
   public ManualProcesses(ReplicatedStore store) {
     this.contacts = new Contacts(store.clock()::millis);
@@ -47,15 +50,14 @@ public final class ManualProcesses {
 
   /** Runs a round of the reaper, in which the given clients have a waiting request. */
   public void reap(long termMillis, String namespace, List<String> connected) {
-    watching = connected.stream().map(each -> new Presence.Name(namespace, each)).toList();
+    watching = add -> connected.forEach(client -> add.accept(namespace, client));
     nowMillis = termMillis;
     reaper.runRound().join();
   }
 
   private CompletableFuture<Presence> presence() {
-    Set<Integer> hashes = new HashSet<>();
-    recorder.takeHeard().forEach(name -> hashes.add(name.hash(0)));
-    watching.forEach(name -> hashes.add(name.hash(0)));
-    return CompletableFuture.completedFuture(contacts.add(new Presence(hashes, 0, true)));
+    byte[] response = Presence.respond(0, recorder, watching);
+    var presence = new Presence(nodeResponds ? List.of(response) : List.of(), 0, nodeResponds);
+    return CompletableFuture.completedFuture(contacts.add(presence));
   }
 }

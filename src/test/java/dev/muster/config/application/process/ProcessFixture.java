@@ -26,7 +26,6 @@ import dev.muster.store.core.Reply;
 import dev.muster.store.leader.LeaderTerm;
 import dev.muster.store.replicated.LocalStore;
 import dev.muster.store.replicated.write.Precondition;
-import java.nio.ByteBuffer;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -56,9 +55,12 @@ abstract class ProcessFixture {
           DeliveryRecorder.FailureHandler.NONE);
 
   /** The clients that have a waiting request. */
-  final Set<Presence.Name> watching = new HashSet<>();
+  final Set<Watcher> watching = new HashSet<>();
+
+  record Watcher(String namespace, String client) {}
 
   boolean allNodesRespond = true;
+  final Contacts contacts = new Contacts(() -> now);
 
   LeaderTerm term;
   private long termStart;
@@ -84,11 +86,13 @@ abstract class ProcessFixture {
   }
 
   private CompletableFuture<Presence> presence() {
-    Set<Presence.Name> names = recorder.takeHeard();
-    names.addAll(watching);
-    byte[] request = ByteBuffer.allocate(Long.BYTES).putLong(now).array();
-    var responses = List.of(Presence.encode(names, request));
-    return CompletableFuture.completedFuture(Presence.decode(responses, now, allNodesRespond));
+    byte[] response =
+        Presence.respond(
+            now,
+            recorder,
+            add -> watching.forEach(each -> add.accept(each.namespace, each.client)));
+    return CompletableFuture.completedFuture(
+        contacts.add(new Presence(List.of(response), now, allNodesRespond)));
   }
 
   void reapAfter(long millis) {

@@ -18,6 +18,8 @@ import dev.muster.config.item.Content;
 import dev.muster.config.item.Publication;
 import dev.muster.config.namespace.Namespaces;
 import dev.muster.config.rollout.Audience;
+import dev.muster.config.rollout.Bake;
+import dev.muster.config.rollout.RolloutNotes;
 import dev.muster.config.rollout.RolloutPlan;
 import dev.muster.config.rollout.RolloutSteps;
 import dev.muster.config.rollout.Rollouts;
@@ -40,6 +42,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.pcollections.TreePMap;
 
 class ProcessesTest extends ProcessFixture {
   private static final InstanceKey CART = new InstanceKey("n", "cart", "c1");
@@ -120,7 +123,7 @@ class ProcessesTest extends ProcessFixture {
       publish("n", item, "a: 1");
       read("10.0.0.1", "", "10.0.0.1", Kind.FOREIGN, item);
     }
-    watching.add(new Presence.Name("n", "10.0.0.1"));
+    watching.add(new Watcher("n", "10.0.0.1"));
     Supplier<Set<String>> readers =
         () -> ApplicationIndex.of(store.local(), "n").readers("pay.yml");
     register(CART, AT_FIRST_HOST, Health.PASSING, null);
@@ -162,7 +165,7 @@ class ProcessesTest extends ProcessFixture {
   void aSilentProcessEndsAndIsThenForgotten() {
     read("gone", "cart", "10.0.0.1", Kind.OWN, ITEM);
     read("runs", "cart", "10.0.0.2", Kind.OWN, ITEM);
-    watching.add(new Presence.Name("n", "runs"));
+    watching.add(new Watcher("n", "runs"));
     reapAfter(0);
     reapAfter(ProcessLimits.OWN_SILENCE_MILLIS - 1);
     assertFalse(isEnded("gone"));
@@ -178,7 +181,7 @@ class ProcessesTest extends ProcessFixture {
     read("a", "cart", "10.0.0.1", Kind.OWN, ITEM);
     reapAfter(0);
 
-    watching.add(new Presence.Name("other", "a"));
+    watching.add(new Watcher("other", "a"));
     recorder.markHeard("other", new Identity("a", "cart", "10.0.0.2", "rest", Kind.OWN));
     reapAfter(ProcessLimits.OWN_SILENCE_MILLIS);
 
@@ -195,6 +198,130 @@ class ProcessesTest extends ProcessFixture {
     reapAfter(0);
     reapAfter(ProcessLimits.SILENCE_MILLIS - 1);
     assertFalse(isEnded("a"));
+  }
+
+  @Test
+  void aProcessGetsItsFullSilenceAfterANodeHasNotResponded() {
+    read("a", "cart", "10.0.0.1", Kind.OWN, ITEM);
+    reapAfter(0);
+    allNodesRespond = false;
+    reapAfter(2 * ProcessLimits.OWN_SILENCE_MILLIS);
+
+    allNodesRespond = true;
+    reapAfter(ProcessLimits.OWN_SILENCE_MILLIS - 1);
+    assertFalse(isEnded("a"));
+    reapAfter(1);
+    assertTrue(isEnded("a"));
+  }
+
+  @Test
+  void aLostInstanceEndsNoProcessWhileANodeDoesNotRespond() {
+    register(CART, AT_FIRST_HOST, Health.PASSING, "a");
+    read("a", "cart", "10.0.0.1", Kind.OWN, ITEM);
+    reapAfter(0);
+    reapAfter(2 * ProcessLimits.SILENCE_MILLIS);
+
+    allNodesRespond = false;
+    submit(new Change.Delete(CART.path()));
+    reapAfter(ProcessLimits.SILENCE_MILLIS - 1);
+    assertFalse(isEnded("a"));
+    reapAfter(1);
+    assertTrue(isEnded("a"));
+  }
+
+  @Test
+  void onlyCompleteCollectionsProveAProcesssSilence() {
+    read("a", "cart", "10.0.0.1", Kind.OWN, ITEM);
+    ClientProcess process = processes().ofClient("a").getFirst();
+    reapAfter(0);
+    allNodesRespond = false;
+    reapFor(Contacts.SILENCE_MILLIS);
+    assertTrue(contacts.isMissed("n", process));
+    assertFalse(contacts.isDisconnected("n", process));
+
+    allNodesRespond = true;
+    reapFor(Contacts.SILENCE_MILLIS - ProcessReaper.ROUND_MILLIS);
+    assertFalse(contacts.areComplete());
+    reapFor(ProcessReaper.ROUND_MILLIS);
+    assertTrue(contacts.isMissed("n", process) && contacts.areComplete());
+  }
+
+  private void reapFor(long millis) {
+    for (long left = millis; left > 0; left -= ProcessReaper.ROUND_MILLIS) {
+      reapAfter(ProcessReaper.ROUND_MILLIS);
+    }
+  }
+
+  @Test
+  void aRoundVisitsOnlyTheApplicationThatHasChanged() {
+    for (int i = 0; i < 100; i++) {
+      register(
+          new InstanceKey("n", "app" + i, "i"),
+          Instance.of("10.1.0." + i, 80),
+          Health.PASSING,
+          "c" + i);
+      read("c" + i, "app" + i, "10.1.0." + i, Kind.OWN, ITEM);
+    }
+    reapAfter(0);
+
+    long before = ProcessIndex.visitCount();
+    publish("n", ITEM, "pool: 2");
+    reapFor(ProcessLimits.SILENCE_MILLIS);
+    assertEquals(before, ProcessIndex.visitCount());
+
+    submit(new Change.Delete(new InstanceKey("n", "app7", "i").path()));
+    reapAfter(0);
+    assertTrue(ProcessIndex.visitCount() - before < 10);
+    assertEquals(
+        List.of("c7"),
+        processes().all().stream()
+            .filter(ClientProcess::isEnded)
+            .map(ClientProcess::client)
+            .toList());
+  }
+
+  @Test
+  void theReadsOfAnUnchangedProcessAreRenewed() {
+    register(CART, AT_FIRST_HOST, Health.PASSING, "a");
+    read("a", "cart", "10.0.0.1", Kind.OWN, ITEM);
+    reapAfter(0);
+
+    reapAfter(ProcessLimits.READ_RENEWAL_MILLIS);
+
+    var reads = store.local().tree().children(ObservedRead.path("n").child("cart"));
+    assertEquals(now, reads.firstEntry().getValue().stat().modifiedMillis());
+  }
+
+  @Test
+  void theRecordsOfAnUnknownClientStayWhileANodeDoesNotRespond() {
+    limitCapacity();
+    startPodsUntil(() -> DeliveryQuota.isShort(store.local(), store.capacityBytes()), null);
+    allNodesRespond = false;
+
+    reapAfter(ProcessLimits.OWN_SILENCE_MILLIS);
+    reapAfter(ProcessLimits.SILENCE_MILLIS - 1);
+    assertTrue(DeliveryQuota.isShort(store.local(), store.capacityBytes()));
+    reapAfter(1);
+    assertFalse(DeliveryQuota.isShort(store.local(), store.capacityBytes()));
+  }
+
+  @Test
+  void aDeletedNamespaceLeavesNoRecord() {
+    read("a", "cart", "10.0.0.1", Kind.OWN, ITEM);
+    deliveries.recordReport("n", ITEM, "a", revision, null).join();
+    submit(RolloutNotes.ofUntried("n", List.of("cart")).toArray(Change[]::new));
+    put(Bake.path("n").child("7"), Bytes.EMPTY, TreePMap.empty());
+
+    new Namespaces(store).delete("n", true, NONE).join();
+    deliveries.recordSent("n", ITEM, "b", 0, revision);
+    recorder.record(
+        "n", new Identity("b", "cart", "", "rest", Kind.OWN), Reading.ofItem(ITEM, revision), true);
+    recorder.flush().join();
+
+    var internal = store.local().tree().children(NamespaceNodes.ALL.parent());
+    assertEquals(
+        List.of(),
+        internal.keySet().stream().filter(name -> internal.get(name).child("n") != null).toList());
   }
 
   @Test
@@ -250,7 +377,7 @@ class ProcessesTest extends ProcessFixture {
   void theRecordsOfEndedProcessesMakeRoomForRunningOnes() {
     limitCapacity();
     read("runs", "cart", "10.0.0.1", Kind.OWN, ITEM);
-    watching.add(new Presence.Name("n", "runs"));
+    watching.add(new Watcher("n", "runs"));
     deliveries.recordReport("n", ITEM, "runs", revision, null).join();
     startPodsUntil(() -> DeliveryQuota.isShort(store.local(), store.capacityBytes()), null);
 

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 class SingleReadsTest extends ProcessFixture {
   private static final Identity CONSUL =
       new Identity("consul@10.0.0.1", "", "10.0.0.1", "consul", Kind.FOREIGN);
-  private static final Presence.Name WATCH = new Presence.Name("n", CONSUL.client());
+  private static final Watcher WATCH = new Watcher("n", CONSUL.client());
 
   @Test
   void aFewReadsAreNoProcessAndAreForgotten() {
