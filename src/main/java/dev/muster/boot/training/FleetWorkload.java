@@ -8,6 +8,7 @@ import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -19,7 +20,8 @@ import javax.net.ssl.SSLContext;
 
 /**
  * Sends what Muster's own clients send in production. Named processes connect with TLS and a token,
- * register, wait for a change, report it, and renew their leases with request counts.
+ * register, wait for a change, report it, and renew their leases with request counts. Consul's
+ * clients wait for the same change.
  */
 final class FleetWorkload {
   /** The JVM compiles a method at its 256th call, and the workload runs twice. */
@@ -36,7 +38,15 @@ final class FleetWorkload {
       """
       {"grants":[{"verbs":["read","register"],"on":"/namespaces/fleet"}]}\
       """;
-  private static final Pattern TOKEN = Pattern.compile("\"token\":\"([^\"]+)");
+  private static final String REGISTRATION =
+      """
+      {"address":"10.0.0.7","port":8443,"weight":1,"ttlSeconds":600,"tags":[],"metadata":{}}\
+      """;
+  private static final String CONSENT =
+      """
+      {"run":"1","single":false,"ready":true,"holdsLocks":false,"startedWithCanary":false,\
+      "losesKeys":false,"exiting":false}\
+      """;
 
   private final URI api;
   private final HttpClient http;
@@ -44,6 +54,8 @@ final class FleetWorkload {
   private final String name;
   private final long startNanos = System.nanoTime();
   private String token = "";
+  private String cluster = "";
+  private List<String> sessions = Collections.nCopies(PROCESSES, "new");
   private int version;
 
   /** The revision that the processes have. */
@@ -66,20 +78,24 @@ final class FleetWorkload {
   void run() {
     administer("PUT", NAMESPACE, "");
     administer("PUT", "access/roles/fleet", ROLE);
-    String created =
-        administer("POST", "access/tokens", "{\"name\":\"" + name + "\",\"roles\":[\"fleet\"]}")
-            .body();
-    token = TOKEN.matcher(created).results().findFirst().orElseThrow().group(1);
+    var created =
+        administer("POST", "access/tokens", "{\"name\":\"" + name + "\",\"roles\":[\"fleet\"]}");
+    token = field(created, "token");
+    cluster = created.headers().firstValue("Muster-Cluster").orElseThrow();
     publish();
-    await(
-        sendAll(
-            "PUT", INSTANCE, i -> "{\"address\":\"10.0.0.7\",\"port\":8443,\"ttlSeconds\":600}"));
+    sessions =
+        sendAll("PUT", INSTANCE, i -> REGISTRATION).stream()
+            .map(response -> field(response.join(), "session"))
+            .toList();
     List<String> services = await(sendAll("GET", SERVICE, i -> ""));
     applied = await(sendAll("GET", CONFIGURATION, i -> "")).get(0);
-    // The second poll takes over the wait for the service from the first.
+    await(sendAll("PUT", NAMESPACE + "/restarts/app#/consent", i -> CONSENT));
+    // The second poll finds what the node has kept of the first.
     applied = deliver(services);
     String last = deliver(services);
     await(sendAll("PUT", NAMESPACE + "/reports/" + ITEM + "?revision=" + last, i -> ""));
+    String batch = "{\"reports\":[{\"name\":\"%s\",\"revision\":%s}]}".formatted(ITEM, last);
+    await(sendAll("POST", NAMESPACE + "/reports", i -> batch));
   }
 
   /** Wakes a poll of each process with a change, and returns the change's revision. */
@@ -93,9 +109,11 @@ final class FleetWorkload {
                 {"content":true,"items":[],"watches":[{"path":"%s","etag":%s},{"path":"%s","etag":%s}]}\
                 """
                     .formatted(CONFIGURATION, applied, SERVICE, services.get(i)));
+    var queries = sendAll("GET", "/ns/fleet/v1/kv/" + ITEM + "?index=" + applied, i -> "");
     await(sendAll("PUT", INSTANCE + "/lease", i -> "")); // Meanwhile, the polls start to wait.
     String revision = publish();
     await(polls);
+    await(queries);
     return revision;
   }
 
@@ -122,9 +140,13 @@ final class FleetWorkload {
       var request =
           request(method, path.replace("#", id), body.apply(i).replace("#", id), token)
               .header("Muster-Client", "process" + id)
+              .header("Muster-Cluster", cluster)
               .header("Muster-Min-Revision", "1")
               .header("Accept-Encoding", "gzip")
               .header("Prefer", "wait=30, return=minimal");
+      if (path.startsWith(INSTANCE)) {
+        request.header("Muster-Lease-Session", sessions.get(i));
+      }
       if (path.endsWith("/lease")) {
         request
             .header("Muster-Requests", counts())
@@ -164,6 +186,11 @@ final class FleetWorkload {
   /** Waits for the responses, and returns their ETags. */
   private static List<String> await(List<CompletableFuture<HttpResponse<String>>> responses) {
     return responses.stream().map(response -> etag(response.join())).toList();
+  }
+
+  private static String field(HttpResponse<String> response, String name) {
+    Pattern field = Pattern.compile("\"" + name + "\":\"([^\"]+)");
+    return field.matcher(response.body()).results().findFirst().orElseThrow().group(1);
   }
 
   private static String etag(HttpResponse<?> response) {
