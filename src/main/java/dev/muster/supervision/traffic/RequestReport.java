@@ -1,10 +1,9 @@
 package dev.muster.supervision.traffic;
 
 import dev.muster.store.namespace.NamespaceNodes;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.HexFormat;
 import java.util.List;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -25,7 +24,7 @@ public record RequestReport(
   static final int NUMBERS = 1 + RequestCounts.SIZE;
   static final String CUMULATIVE = "The numbers must not decrease within a run.";
   private static final int DIGITS_MAX = 15;
-  private static final Pattern RUN = Pattern.compile("\\p{XDigit}{1,16}");
+  private static final int RUN_DIGITS_MAX = 16;
   private static final String FORMAT =
       "The header must have a namespace, a hexadecimal run id and 1 to %d snapshots, separated by spaces."
           .formatted(CHANGES_MAX + 1);
@@ -92,15 +91,32 @@ public record RequestReport(
   }
 
   public static RequestReport parse(String header) {
-    String[] fields = header.split(" ", -1);
-    require(
-        fields.length > 2 && NamespaceNodes.isName(fields[0]) && RUN.matcher(fields[1]).matches(),
-        FORMAT);
-    List<Snapshot> snapshots = new ArrayList<>();
-    for (int i = 2; i < fields.length; i++) {
-      snapshots.add(new Snapshot(parseNumbers(fields[i], ",", NUMBERS, SNAPSHOT_FORMAT)));
+    int runStart = fieldEnd(header, 0) + 1;
+    int end = fieldEnd(header, runStart);
+    String namespace = header.substring(0, runStart - 1);
+    require(end < header.length() && NamespaceNodes.isName(namespace), FORMAT);
+    long run = parseRun(header, runStart, end);
+    List<Snapshot> snapshots = new ArrayList<>(CHANGES_MAX + 1);
+    while (end < header.length()) {
+      int start = end + 1;
+      end = fieldEnd(header, start);
+      snapshots.add(new Snapshot(parseNumbers(header, start, end, ",", NUMBERS, SNAPSHOT_FORMAT)));
     }
-    return new RequestReport(fields[0], Long.parseUnsignedLong(fields[1], 16), snapshots);
+    return new RequestReport(namespace, run, snapshots);
+  }
+
+  /** Returns the index of the next space, or else the header's length. */
+  static int fieldEnd(String header, int start) {
+    int space = header.indexOf(' ', start);
+    return space < 0 ? header.length() : space;
+  }
+
+  private static long parseRun(String header, int start, int end) {
+    require(end > start && end - start <= RUN_DIGITS_MAX, FORMAT);
+    for (int i = start; i < end; i++) {
+      require(HexFormat.isHexDigit(header.charAt(i)), FORMAT);
+    }
+    return HexFormat.fromHexDigitsToLong(header, start, end);
   }
 
   /** Returns this report with the header {@code Muster-Sources}. Fails like {@link #parse}. */
@@ -123,12 +139,14 @@ public record RequestReport(
     return snapshots.get(snapshots.size() - 1);
   }
 
-  /** Parses a fixed count of numbers, between which some separators take turns. */
-  static long[] parseNumbers(String text, String separators, int count, String rule) {
+  /** Parses a part of a text as a fixed count of numbers, between which separators take turns. */
+  static long[] parseNumbers(
+      String text, int start, int end, String separators, int count, String rule) {
     long[] numbers = new long[count];
     int index = 0;
     int digits = 0;
-    for (byte next : text.getBytes(StandardCharsets.ISO_8859_1)) {
+    for (int i = start; i < end; i++) {
+      char next = text.charAt(i);
       if (next >= '0' && next <= '9' && digits < DIGITS_MAX) {
         numbers[index] = 10 * numbers[index] + (next - '0');
         digits++;

@@ -3,10 +3,10 @@ package dev.muster.supervision.traffic;
 import static dev.muster.supervision.traffic.RequestReport.require;
 
 import dev.muster.supervision.traffic.SourceCounts.Count;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
-import java.util.regex.Pattern;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The header {@code Muster-Sources}, which adds the cumulative counts of a process's sources to
@@ -14,62 +14,102 @@ import org.jspecify.annotations.Nullable;
  */
 public final class SourceReport {
   private static final int HEADER_CHARS_MAX = 8_192;
-  private static final Pattern NAME = Pattern.compile("\\*|[\\w.$-]{1,100}");
+  private static final int NAME_CHARS_MAX = 100;
   private static final String FORMAT =
       "An entry of Muster-Sources must be KIND:NAME=VALUES, with one value for each snapshot, or a single one for a topic.";
   private static final String TOO_MANY =
       "Muster-Sources is too long, has too many names of one kind, or repeats a name.";
 
+  /** The kinds of entries that this release knows. */
+  private enum Kind {
+    LOGGER("log:", ",", TrafficLimits.LOGGERS_MAX),
+    CLIENT("call:", "/,", TrafficLimits.CLIENTS_MAX),
+    LEVEL("off:", ",", TrafficLimits.LEVELS_MAX),
+    TOPIC("topic:", ",", TrafficLimits.TOPICS_MAX);
+
+    static final List<Kind> ALL = List.of(values());
+
+    final String prefix;
+
+    /** The character that follows each number of one snapshot. */
+    final String separators;
+
+    /** The limit on names, of which {@link Source#REST} is exempt. */
+    final int namesMax;
+
+    Kind(String prefix, String separators, int namesMax) {
+      this.prefix = prefix;
+      this.separators = separators;
+      this.namesMax = namesMax;
+    }
+  }
+
+  @SuppressWarnings("ArrayRecordComponent") // The array is never compared or modified.
+  private record Entry(Kind kind, String name, long[] numbers) {}
+
   private final String header;
   private final int snapshots;
-
-  // The numbers of each name, in the order of the header.
-  private final Map<String, long[]> loggers = new HashMap<>();
-  private final Map<String, long[]> clients = new HashMap<>();
-  private final Map<String, long[]> levels = new HashMap<>();
-  private final Map<String, long[]> topics = new HashMap<>();
+  private final List<Entry> entries = new ArrayList<>();
 
   /** Parses a header. Throws an {@link IgnoredCountsException} if it is malformed or impossible. */
   SourceReport(String header, int snapshots) {
     require(header.length() <= HEADER_CHARS_MAX, TOO_MANY);
     this.header = header;
     this.snapshots = snapshots;
-    for (String entry : header.split(" ", -1)) {
-      int colon = entry.indexOf(':');
-      int equals = entry.indexOf('=');
-      require(colon > 0 && equals > colon, FORMAT);
-      String name = entry.substring(colon + 1, equals);
-      String values = entry.substring(equals + 1);
-      switch (entry.substring(0, colon)) {
-        case "log" ->
-            add(loggers, TrafficLimits.LOGGERS_MAX, name, numbers(values, ",", snapshots));
-        case "call" ->
-            add(clients, TrafficLimits.CLIENTS_MAX, name, numbers(values, "/,", snapshots));
-        case "off" -> add(levels, TrafficLimits.LEVELS_MAX, name, numbers(values, ",", snapshots));
-        case "topic" -> add(topics, TrafficLimits.TOPICS_MAX, name, numbers(values, ",", 1));
-        default -> {} // A later release may add a kind.
+    for (int start = 0; start <= header.length(); ) {
+      int end = RequestReport.fieldEnd(header, start);
+      parseEntry(start, end);
+      start = end + 1;
+    }
+  }
+
+  /** Skips an entry of an unknown kind, because a later release may add one. */
+  private void parseEntry(int start, int end) {
+    int colon = header.indexOf(':', start, end);
+    int equals = header.indexOf('=', start, end);
+    require(colon > start && equals > colon, FORMAT);
+    for (Kind kind : Kind.ALL) {
+      if (header.startsWith(kind.prefix, start)) {
+        int count = kind == Kind.TOPIC ? 1 : kind.separators.length() * snapshots;
+        long[] numbers =
+            RequestReport.parseNumbers(header, equals + 1, end, kind.separators, count, FORMAT);
+        add(kind, header.substring(colon + 1, equals), numbers);
+        return;
       }
     }
-    loggers.values().forEach(numbers -> requireCumulative(numbers, 1));
-    for (long[] numbers : clients.values()) {
+  }
+
+  private void add(Kind kind, String name, long[] numbers) {
+    require(
+        name.equals(Source.REST) || isName(name),
+        "A source's name must have 1 to 100 letters, digits or characters of ._$-");
+    int names = name.equals(Source.REST) ? 0 : 1;
+    for (Entry other : entries) {
+      if (other.kind == kind) {
+        require(!other.name.equals(name), TOO_MANY);
+        names += other.name.equals(Source.REST) ? 0 : 1;
+      }
+    }
+    require(names <= kind.namesMax, TOO_MANY);
+    if (kind == Kind.LOGGER) {
+      requireCumulative(numbers, 1);
+    } else if (kind == Kind.CLIENT) {
       requireCumulative(numbers, 2);
       for (int i = 0; i < numbers.length; i += 2) {
         require(numbers[i] <= numbers[i + 1], "A client must not have more failures than calls.");
       }
     }
-  }
-
-  private static long[] numbers(String values, String separators, int snapshots) {
-    return RequestReport.parseNumbers(values, separators, separators.length() * snapshots, FORMAT);
-  }
-
-  private static void add(Map<String, long[]> kind, int namesMax, String name, long[] numbers) {
-    require(
-        NAME.matcher(name).matches(),
-        "A source's name must have 1 to 100 letters, digits or characters of ._$-");
     // Histories keep the names, which are the same in all processes of an application.
-    boolean isNew = kind.put(name.intern(), numbers) == null;
-    require(isNew && kind.size() <= namesMax + (kind.containsKey(Source.REST) ? 1 : 0), TOO_MANY);
+    entries.add(new Entry(kind, name.intern(), numbers));
+  }
+
+  private static boolean isName(String name) {
+    boolean isValid = !name.isEmpty() && name.length() <= NAME_CHARS_MAX;
+    for (int i = 0; isValid && i < name.length(); i++) {
+      char c = name.charAt(i);
+      isValid = c < 0x80 && (Character.isLetterOrDigit(c) || "._$-".indexOf(c) >= 0);
+    }
+    return isValid;
   }
 
   private static void requireCumulative(long[] numbers, int perSnapshot) {
@@ -84,27 +124,31 @@ public final class SourceReport {
 
   /** Returns the counts from the start of the run until the snapshot with an index. */
   SourceCounts until(int index) {
-    Map<Source, Count> counts = new HashMap<>();
-    loggers.forEach((name, numbers) ->
-        counts.put(new Source(Source.Kind.LOG, name), Count.ofReport(numbers[index], 0)));
-    clients.forEach((name, numbers) ->
-        counts.put(
-            new Source(Source.Kind.CALL, name),
-            Count.ofReport(numbers[2 * index], numbers[2 * index + 1])));
-    counts.values().removeIf(Count.NONE::equals);
+    Map<Source, Count> counts = HashMap.newHashMap(entries.size());
     Map<String, Boolean> off = new HashMap<>();
-    levels.forEach((name, numbers) -> off.put(name, numbers[index] != 0));
+    Map<String, Long> partitions = new HashMap<>();
+    for (Entry entry : entries) {
+      long[] numbers = entry.numbers;
+      switch (entry.kind) {
+        case LOGGER -> count(counts, Source.Kind.LOG, entry.name, numbers[index], 0);
+        case CLIENT ->
+            count(counts, Source.Kind.CALL, entry.name, numbers[2 * index], numbers[2 * index + 1]);
+        case LEVEL -> off.put(entry.name, numbers[index] != 0);
+        case TOPIC -> partitions.put(entry.name, numbers[0]);
+      }
+    }
+    // By the entry "topic:*", a process says that it can look for topics.
+    Long unlisted = index == snapshots - 1 ? partitions.remove(Source.REST) : null;
     return new SourceCounts(
         Map.copyOf(counts),
-        new LogLevels(Map.copyOf(off)),
-        index == snapshots - 1 ? topics() : null);
+        off.isEmpty() ? LogLevels.ALL_ON : new LogLevels(Map.copyOf(off)),
+        unlisted == null ? null : new Topics(Map.copyOf(partitions), unlisted == 0));
   }
 
-  /** Returns null without the entry {@code topic:*}, by which a process says that it can look. */
-  private @Nullable Topics topics() {
-    Map<String, Long> partitions = new HashMap<>();
-    topics.forEach((name, numbers) -> partitions.put(name, numbers[0]));
-    Long unlisted = partitions.remove(Source.REST);
-    return unlisted == null ? null : new Topics(Map.copyOf(partitions), unlisted == 0);
+  private static void count(
+      Map<Source, Count> counts, Source.Kind kind, String name, long failures, long calls) {
+    if (failures + calls > 0) {
+      counts.put(new Source(kind, name), Count.ofReport(failures, calls));
+    }
   }
 }
