@@ -1,5 +1,7 @@
 package dev.muster.compat.consul.kv;
 
+import dev.muster.service.watch.Inputs;
+import dev.muster.service.watch.Trigger;
 import dev.muster.access.permission.Verb;
 import dev.muster.compat.consul.kv.KvOperation.KvVerb;
 import dev.muster.config.ParseExecutor;
@@ -356,8 +358,8 @@ public class KvService {
           }
 
           @Override
-          public CompletableFuture<?> watch(long afterRevision) {
-            return watches.rolloutsBelow(nearestFolder).watch(afterRevision);
+          public Inputs furtherInputs() {
+ return watches.rolloutsBelow(nearestFolder);
           }
 
           @Override
