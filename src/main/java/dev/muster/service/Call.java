@@ -12,7 +12,6 @@ import dev.muster.coordination.sync.Fence;
 import dev.muster.coordination.sync.FencedStore;
 import dev.muster.coordination.sync.SyncKey;
 import dev.muster.discovery.Registrant;
-import dev.muster.error.ErrorCode;
 import dev.muster.error.MusterException;
 import dev.muster.store.core.Bytes;
 import dev.muster.store.core.State;

@@ -82,7 +82,8 @@ public final class ServiceOperation {
               return admitted == null ? work.get() : admitted.chain(work::get);
             })
             .onItemOrFailure()
-            .transformToUni((value, failure) -> failure == null ? succeed(value) : fail(Errors.of(failure)));
+            .transformToUni(
+                (value, failure) -> failure == null ? succeed(value) : fail(Errors.of(failure)));
     // A write may still be applied after its client has disconnected.
     return action.isAlwaysAudited()
         ? result.onCancellation().call(() -> audit(AuditOutcome.UNKNOWN, null, 0))

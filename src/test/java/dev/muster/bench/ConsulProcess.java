@@ -75,9 +75,11 @@ final class ConsulProcess extends LeaseHolder {
             response -> {
               if (target.endsWith(FleetServer.FILE)) {
                 onContent(startOfValue(response));
- } else if (index > 0 && index != response.number("X-Consul-Index") && fleet.instanceChange != null) {
- fleet.onInstancesChanged();
- }
+              } else if (index > 0
+                  && index != response.number("X-Consul-Index")
+                  && fleet.instanceChange != null) {
+                fleet.onInstancesChanged();
+              }
               watch(target, response.number("X-Consul-Index"), 0, () -> {});
               then.run();
             },

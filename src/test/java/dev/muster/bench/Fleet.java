@@ -69,7 +69,6 @@ final class Fleet implements AutoCloseable {
   /** Counts the processes that get a new list of instances, while a benchmark changes them all. */
   volatile @Nullable CountDownLatch instanceChange;
 
-
   /** Retries and heartbeats wait for this, so that they take no CPU time from a starting server. */
   volatile CompletableFuture<?> serverUp = CompletableFuture.completedFuture(null);
 
@@ -105,7 +104,9 @@ final class Fleet implements AutoCloseable {
   }
 
   /** Returns the latch that each process counts down when it gets a version of the shared file. */
-  /** All processes register before any watches, so only an expired lease is an unexpected change. */
+  /**
+   * All processes register before any watches, so only an expired lease is an unexpected change.
+   */
   void onInstancesChanged() {
     CountDownLatch expected = instanceChange;
     if (expected == null) {

@@ -1,15 +1,15 @@
 package dev.muster.bench;
 
-import java.util.concurrent.CountDownLatch;
-import java.io.IOException;
 import dev.muster.bench.FleetServer.Subject;
 import io.netty.util.ResourceLeakDetector;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.awaitility.core.ConditionTimeoutException;
@@ -253,7 +253,9 @@ public final class FleetBench {
     }
   }
 
-  /** Runs the program in the property {@code bench.profiler}, with the phase and the server's ID. */
+  /**
+   * Runs the program in the property {@code bench.profiler}, with the phase and the server's ID.
+   */
   private void profile(String command, String phase) throws IOException, InterruptedException {
     String profiler = System.getProperty("bench.profiler");
     if (profiler != null) {

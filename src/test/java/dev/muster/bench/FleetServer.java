@@ -251,7 +251,10 @@ final class FleetServer implements AutoCloseable {
           Map.of("address", "127.0.0.1", "port", 80, "ephemeral", false));
     } else {
       var instance = Map.of("ID", id, "Service", service, "Port", 80);
-      sendJson("PUT", "/v1/catalog/register", Map.of("Node", id, "Address", "127.0.0.1", "Service", instance));
+      sendJson(
+          "PUT",
+          "/v1/catalog/register",
+          Map.of("Node", id, "Address", "127.0.0.1", "Service", instance));
     }
   }
 

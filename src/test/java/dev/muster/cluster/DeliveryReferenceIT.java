@@ -245,8 +245,11 @@ class DeliveryReferenceIT {
     private void apply(Response response, Map<String, String> contents, Map<String, Long> etags) {
       JsonNode json = response.expect(200).json();
       for (JsonNode item : json.path("changed")) {
-        contents.compute(FLAGS, (_, _) -> item.path("deleted").asBoolean() ? null : item.toString());
-        etags.compute(FLAGS, (_, _) -> item.path("deleted").asBoolean() ? null : item.path("revision").asLong());
+        contents.compute(
+            FLAGS, (_, _) -> item.path("deleted").asBoolean() ? null : item.toString());
+        etags.compute(
+            FLAGS,
+            (_, _) -> item.path("deleted").asBoolean() ? null : item.path("revision").asLong());
       }
       for (int i = 0; i < paths.size(); i++) {
         JsonNode watch = json.path("watches").path(i);

@@ -29,13 +29,17 @@ class LargeMergesIT {
   @CsvSource({"1, 60", "6, 8"})
   void aSmallHeapSurvivesConcurrentMerges(int files, int readers, @TempDir Path data)
       throws Exception {
-    try (var node = new MusterProcess("n1", data, Path.of("target", "cluster-logs", "LargeMergesIT"));
+    try (var node =
+            new MusterProcess("n1", data, Path.of("target", "cluster-logs", "LargeMergesIT"));
         var threads = Executors.newVirtualThreadPerTaskExecutor()) {
       node.jvm("-Xmx256m").start().awaitReady();
       client.put(node.uri(), SHOP, null).expect(201);
-      List<String> items = IntStream.range(0, files).mapToObj(i -> "part" + i + ".properties").toList();
+      List<String> items =
+          IntStream.range(0, files).mapToObj(i -> "part" + i + ".properties").toList();
       for (String item : items) {
-        client.put(node.uri(), SHOP + "/configs/" + item, content(item.substring(0, 5))).expect(201);
+        client
+            .put(node.uri(), SHOP + "/configs/" + item, content(item.substring(0, 5)))
+            .expect(201);
       }
       String read = SHOP + "/effective/cart?items=" + String.join(",", items) + "&profile=p";
 

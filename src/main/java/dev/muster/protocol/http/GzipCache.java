@@ -1,9 +1,9 @@
 package dev.muster.protocol.http;
 
-import dev.muster.service.watch.Views;
 import com.github.benmanes.caffeine.cache.AsyncCache;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import dev.muster.service.RequestLimits;
+import dev.muster.service.watch.Views;
 import dev.muster.store.memory.Heap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
@@ -16,9 +16,9 @@ final class GzipCache {
   static final GzipCache PARTS = new GzipCache();
 
   /** Roughly the heap that an entry needs besides its bytes. */
- private static final int ENTRY_BYTES = 256;
+  private static final int ENTRY_BYTES = 256;
 
- private final AsyncCache<byte[], byte[]> compressed =
+  private final AsyncCache<byte[], byte[]> compressed =
       Caffeine.newBuilder()
           .executor(Runnable::run)
           .weakKeys()

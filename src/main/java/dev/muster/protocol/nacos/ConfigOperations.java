@@ -1,10 +1,9 @@
 package dev.muster.protocol.nacos;
 
-import dev.muster.config.delivery.Watchlist.Difference;
-import dev.muster.service.config.BatchPollService.Changes;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.muster.compat.nacos.NacosFields;
+import dev.muster.config.delivery.Watchlist.Difference;
 import dev.muster.config.item.Content;
 import dev.muster.config.item.MetadataChange;
 import dev.muster.config.transfer.archive.NacosItems;
@@ -14,7 +13,7 @@ import dev.muster.service.Call;
 import dev.muster.service.Versioned;
 import dev.muster.service.Workers;
 import dev.muster.service.config.BatchPollService;
-import dev.muster.service.config.BatchPollService.ChangedItem;
+import dev.muster.service.config.BatchPollService.Changes;
 import dev.muster.service.config.ConfigService;
 import dev.muster.service.config.ConfigView;
 import dev.muster.service.config.ContentHashService;
@@ -191,7 +190,8 @@ class ConfigOperations {
             ReadOptions.LOCAL.waitingFor(List.of(), timeout))
         .map(results -> {
           Map<ConfigId, Long> changed = new LinkedHashMap<>();
-          for (Difference item : Objects.requireNonNullElse(results.get().own().value(), Changes.NONE).items()) {
+          for (Difference item :
+              Objects.requireNonNullElse(results.get().own().value(), Changes.NONE).items()) {
             ids.getOrDefault(new ItemKey(item.namespace(), item.name()), List.of())
                 .forEach(id -> changed.put(id, item.revision()));
           }

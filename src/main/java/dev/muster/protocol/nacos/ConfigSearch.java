@@ -17,8 +17,6 @@ import dev.muster.service.config.ConfigService;
 import dev.muster.service.config.ConfigService.ItemPage;
 import dev.muster.service.config.ContentHashService;
 import dev.muster.service.config.Item;
-import dev.muster.service.config.ItemFilter;
-import dev.muster.service.watch.ReadOptions;
 import dev.muster.store.core.Bytes;
 import dev.muster.store.core.Limits;
 import io.smallrye.mutiny.Multi;
@@ -108,8 +106,12 @@ class ConfigSearch {
             AtomicReference<@Nullable String>::new,
             next ->
                 configs
-                    .page(call, namespace, withContent, new Cursor(CURSOR_LISTING, next.get(), "", RequestLimits.PAGE_ITEMS_MAX))
-.map(Versioned::get)
+                    .page(
+                        call,
+                        namespace,
+                        withContent,
+                        new Cursor(CURSOR_LISTING, next.get(), "", RequestLimits.PAGE_ITEMS_MAX))
+                    .map(Versioned::get)
                     .invoke(page -> next.set(page.next())))
         .whilst(page -> page.next() != null)
         .onItem()

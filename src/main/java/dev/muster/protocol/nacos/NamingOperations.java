@@ -11,7 +11,6 @@ import dev.muster.compat.nacos.NacosInstances;
 import dev.muster.compat.nacos.ServiceId;
 import dev.muster.error.ErrorCode;
 import dev.muster.format.json.Json;
-import dev.muster.service.watch.Views;
 import dev.muster.service.Call;
 import dev.muster.service.Versioned;
 import dev.muster.service.discovery.CatalogService;
@@ -19,6 +18,7 @@ import dev.muster.service.discovery.InstanceParts;
 import dev.muster.service.discovery.ServiceView;
 import dev.muster.service.watch.Observation;
 import dev.muster.service.watch.ReadOptions;
+import dev.muster.service.watch.Views;
 import dev.muster.store.core.Bytes;
 import dev.muster.store.core.Limits;
 import io.smallrye.mutiny.Uni;
@@ -105,7 +105,9 @@ class NamingOperations {
   Uni<byte[]> body(Call call, InstanceQuery query, String format, Function<RawValue, Object> wrap) {
     Function<ServiceView, Observation<byte[]>> render =
         view ->
-            view.observe(views, format + query,
+            view.observe(
+                views,
+                format + query,
                 System.currentTimeMillis() / 1_000,
                 view.isLarge(),
                 () -> Json.encode(wrap.apply(raw(observe(query, view).value().get()))));

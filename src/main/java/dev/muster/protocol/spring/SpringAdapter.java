@@ -1,8 +1,5 @@
 package dev.muster.protocol.spring;
 
-import dev.muster.service.config.effective.Encoding;
-import dev.muster.service.config.effective.EffectiveRead;
-import dev.muster.service.config.effective.EffectiveService.Resolved;
 import dev.muster.access.identity.Identity;
 import dev.muster.config.effective.layer.ClientSpec;
 import dev.muster.config.effective.merge.EffectiveConfig;
@@ -11,7 +8,6 @@ import dev.muster.config.item.Content;
 import dev.muster.error.MusterException;
 import dev.muster.protocol.http.Authenticator;
 import dev.muster.protocol.http.HttpResult;
-import dev.muster.service.watch.Views;
 import dev.muster.protocol.http.adapter.Exchange;
 import dev.muster.protocol.http.adapter.HttpAdapter;
 import dev.muster.protocol.http.adapter.SpringBootErrors;
@@ -23,7 +19,10 @@ import dev.muster.service.config.ItemKey;
 import dev.muster.service.config.Tracking;
 import dev.muster.service.config.effective.AppQuery;
 import dev.muster.service.config.effective.ConfigServerSettings;
+import dev.muster.service.config.effective.EffectiveRead;
 import dev.muster.service.config.effective.EffectiveService;
+import dev.muster.service.config.effective.EffectiveService.Resolved;
+import dev.muster.service.config.effective.Encoding;
 import dev.muster.service.config.fallback.Fallback;
 import dev.muster.service.config.fallback.FallbackService;
 import dev.muster.service.watch.ReadOptions;
@@ -55,7 +54,7 @@ public class SpringAdapter extends HttpAdapter {
   private final ConfigServerSettings settings;
   private final EffectiveService configurations;
   private final FallbackService files;
-  
+
   private final Labels labels;
   private final ReplicaStatus replica;
   private final Authenticator authenticator;
@@ -74,7 +73,7 @@ public class SpringAdapter extends HttpAdapter {
     this.settings = settings;
     this.configurations = configurations;
     this.files = files;
-    
+
     this.labels = labels;
     this.replica = replica;
     this.authenticator = support.authenticator();
@@ -153,7 +152,7 @@ public class SpringAdapter extends HttpAdapter {
     Supplier<Encoding> encoding =
         () -> {
           requireServed(exchange, request, client);
-          return new Encoding( view.toString(), effective -> view.encode(withOverrides(effective)));
+          return new Encoding(view.toString(), effective -> view.encode(withOverrides(effective)));
         };
     String type = extension.equals("json") ? HttpResult.JSON : TEXT;
     return resolve(exchange, client, type, encoding);
@@ -164,12 +163,10 @@ public class SpringAdapter extends HttpAdapter {
   }
 
   private Uni<HttpResult> resolve(
-      Exchange exchange,
-      ClientSpec client,
-      String type,
-      Supplier<Encoding> encoding) {
+      Exchange exchange, ClientSpec client, String type, Supplier<Encoding> encoding) {
     AppQuery query = new AppQuery(client, false, false);
-    var read = new EffectiveRead(query, false, true, new Tracking("", !exchange.isHead()), encoding);
+    var read =
+        new EffectiveRead(query, false, true, new Tracking("", !exchange.isHead()), encoding);
     // These clients do not poll, and would keep a stale result.
     return replica
         .readLatest(options ->

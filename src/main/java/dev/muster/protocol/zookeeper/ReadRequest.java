@@ -28,8 +28,7 @@ import org.jspecify.annotations.Nullable;
 /** A decoded read: whether it sets a watch, and how to compute its response. */
 record ReadRequest(boolean watches, Function<ZnodeReader, Record> response) {
   /** Returns null if the opcode is not a read. */
-  static @Nullable ReadRequest decode(int type, InputArchive in, Views views)
-      throws IOException {
+  static @Nullable ReadRequest decode(int type, InputArchive in, Views views) throws IOException {
     return switch (type) {
       case OpCode.EXISTS -> {
         var request = Jute.read(new ExistsRequest(), in);
@@ -81,8 +80,7 @@ record ReadRequest(boolean watches, Function<ZnodeReader, Record> response) {
         data.value() == Bytes.NONE ? null : data.value().array(), Jute.stat(data.stat()));
   }
 
-  private static ReadRequest children(
-      String path, boolean watch, boolean withStat, Views views) {
+  private static ReadRequest children(String path, boolean watch, boolean withStat, Views views) {
     return new ReadRequest(
         watch,
         reader -> {

@@ -2,9 +2,9 @@ package dev.muster.protocol.zookeeper;
 
 import dev.muster.compat.zookeeper.ZnodeService;
 import dev.muster.compat.zookeeper.read.ConsistentView;
-import dev.muster.service.watch.Views;
 import dev.muster.protocol.zookeeper.ZooKeeperServer.InstanceListener;
 import dev.muster.protocol.zookeeper.sasl.SaslAuthenticator;
+import dev.muster.service.watch.Views;
 import io.micrometer.core.instrument.Timer;
 import java.util.Map;
 import java.util.Set;

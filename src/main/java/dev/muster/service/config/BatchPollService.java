@@ -1,8 +1,8 @@
 package dev.muster.service.config;
 
-import dev.muster.config.delivery.Watchlist.Difference;
 import dev.muster.access.permission.Address;
 import dev.muster.config.delivery.Watchlist;
+import dev.muster.config.delivery.Watchlist.Difference;
 import dev.muster.service.Action;
 import dev.muster.service.Call;
 import dev.muster.service.Versioned;
@@ -15,7 +15,6 @@ import dev.muster.service.watch.Views;
 import dev.muster.service.watch.Watch;
 import dev.muster.service.watch.WatchPoint;
 import dev.muster.store.core.Path;
-import dev.muster.store.replicated.ReplicatedStore;
 import dev.muster.subscription.Subscription;
 import io.smallrye.mutiny.Uni;
 import jakarta.inject.Singleton;
@@ -34,11 +33,8 @@ public class BatchPollService {
   private final PolledItems.Shared shared;
 
   BatchPollService(
-      BlockingQueries queries,
-      
-      Views views,
-      SecretAccess secrets,
-      DeliveryTracker tracker) {
+      BlockingQueries queries, Views views, SecretAccess secrets, DeliveryTracker tracker) {
+
     this.queries = queries;
     this.shared = new PolledItems.Shared(views, secrets, tracker);
   }
@@ -69,10 +65,13 @@ public class BatchPollService {
    * The items of a poll.
    *
    * @param known the caller's revision of each item
-   * @param encode null if the caller needs only revisions. Otherwise it must be the same function for all polls, because they share its results
+   * @param encode null if the caller needs only revisions. Otherwise it must be the same function
+   *     for all polls, because they share its results
    */
   public record Items(
-      SortedMap<Path, Long> known, boolean withContent, @Nullable Function<ChangedItem, byte[]> encode) {}
+      SortedMap<Path, Long> known,
+      boolean withContent,
+      @Nullable Function<ChangedItem, byte[]> encode) {}
 
   /**
    * Waits until an item differs from the caller's copy or an entry has a result, or until the

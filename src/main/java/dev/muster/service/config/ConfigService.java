@@ -24,11 +24,11 @@ import dev.muster.service.NamespaceChecks;
 import dev.muster.service.Versioned;
 import dev.muster.service.Visibility;
 import dev.muster.service.Workers;
-import dev.muster.service.watch.Views;
 import dev.muster.service.watch.BlockingQueries;
 import dev.muster.service.watch.Observation;
 import dev.muster.service.watch.ReadOptions;
 import dev.muster.service.watch.StateQuery;
+import dev.muster.service.watch.Views;
 import dev.muster.service.watch.WatchPoint;
 import dev.muster.store.core.Node;
 import dev.muster.store.core.Path;
@@ -50,11 +50,12 @@ import org.jspecify.annotations.Nullable;
 public class ConfigService {
   private final BlockingQueries queries;
   private final Views views;
- private final SecretAccess secrets;
+  private final SecretAccess secrets;
   private final DeliveryTracker tracker;
 
-  ConfigService(BlockingQueries queries, Views views, SecretAccess secrets, DeliveryTracker tracker) {
- this.views = views;
+  ConfigService(
+      BlockingQueries queries, Views views, SecretAccess secrets, DeliveryTracker tracker) {
+    this.views = views;
     this.queries = queries;
     this.secrets = secrets;
     this.tracker = tracker;
@@ -211,8 +212,9 @@ public class ConfigService {
     Path folder = ConfigPages.folder(NamespaceChecks.requireName(namespace), filter.prefix());
     var listing =
         new Listing(call, Addresses.itemPrefix(namespace, filter.prefix()), options.linearizable());
-    StateQuery<byte[]> query = state -> {
- NamespaceChecks.requireExists(state, namespace);
+    StateQuery<byte[]> query =
+        state -> {
+          NamespaceChecks.requireExists(state, namespace);
           Visibility visibility = listing.visibility();
           Node node = state.tree().find(folder);
           long version = state.tree().subtreeRevision(folder);
@@ -242,9 +244,11 @@ public class ConfigService {
   }
 
   /** Like {@link #list}, for one page of a whole namespace, without waiting. */
-  public Uni<Versioned<ItemPage>> page(Call call, String namespace, boolean withContent, Cursor cursor) {
+  public Uni<Versioned<ItemPage>> page(
+      Call call, String namespace, boolean withContent, Cursor cursor) {
     var all = new ItemFilter("", Map.of(), null, null);
-    var listing = new Listing(call, Addresses.itemPrefix(NamespaceChecks.requireName(namespace), ""), false);
+    var listing =
+        new Listing(call, Addresses.itemPrefix(NamespaceChecks.requireName(namespace), ""), false);
     Function<State, ItemPage> read =
         state -> {
           NamespaceChecks.requireExists(state, namespace);
@@ -254,11 +258,19 @@ public class ConfigService {
   }
 
   private static ItemPage page(
-      State state, String namespace, ItemFilter filter, boolean withContent, Cursor cursor, Visibility visibility) {
-    ConfigPages.Page page = ConfigPages.page(state, filter.select(namespace, cursor, withContent, visibility));
+      State state,
+      String namespace,
+      ItemFilter filter,
+      boolean withContent,
+      Cursor cursor,
+      Visibility visibility) {
+    ConfigPages.Page page =
+        ConfigPages.page(state, filter.select(namespace, cursor, withContent, visibility));
     return new ItemPage(
         namespace,
-        page.items().stream().map(item -> Item.of(item.name(), item.node(), item.node(), withContent)).toList(),
+        page.items().stream()
+            .map(item -> Item.of(item.name(), item.node(), item.node(), withContent))
+            .toList(),
         page.more() ? cursor.next(page.last()) : null,
         state.tree().subtreeRevision(ConfigPages.folder(namespace, filter.prefix())),
         visibility.flag());

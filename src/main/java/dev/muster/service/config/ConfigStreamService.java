@@ -14,13 +14,11 @@ import dev.muster.service.Call;
 import dev.muster.service.Listing;
 import dev.muster.service.NamespaceChecks;
 import dev.muster.service.Versioned;
-import dev.muster.service.watch.Views;
-import java.util.function.Function;
-import java.util.function.Supplier;
 import dev.muster.service.watch.BlockingQueries;
 import dev.muster.service.watch.ChangeStream;
 import dev.muster.service.watch.ReadOptions;
 import dev.muster.service.watch.StreamEvent;
+import dev.muster.service.watch.Views;
 import dev.muster.service.watch.WatchPoint;
 import dev.muster.store.core.Event;
 import dev.muster.store.core.Node;
@@ -31,7 +29,9 @@ import dev.muster.subscription.WatchKind;
 import dev.muster.subscription.WatchTargets;
 import io.smallrye.mutiny.Uni;
 import jakarta.inject.Singleton;
+import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -42,10 +42,11 @@ public class ConfigStreamService {
   private final ReplicatedStore store;
   private final BlockingQueries queries;
   private final Views views;
- private final DeliveryTracker tracker;
+  private final DeliveryTracker tracker;
 
-  ConfigStreamService(ReplicatedStore store, BlockingQueries queries, Views views, DeliveryTracker tracker) {
- this.views = views;
+  ConfigStreamService(
+      ReplicatedStore store, BlockingQueries queries, Views views, DeliveryTracker tracker) {
+    this.views = views;
     this.store = store;
     this.queries = queries;
     this.tracker = tracker;
@@ -53,7 +54,11 @@ public class ConfigStreamService {
 
   /** A stream's settings. {@code after} is the revision to resume after, or -1 for now. */
   public record StreamOptions(
-      ReadOptions read, long after, boolean withContent, String view, Function<Item, byte[]> encode) {}
+      ReadOptions read,
+      long after,
+      boolean withContent,
+      String view,
+      Function<Item, byte[]> encode) {}
 
   public record ItemDeleted(String name, long revision) {}
 
@@ -136,7 +141,8 @@ public class ConfigStreamService {
     if (options.withContent && !ItemMetadata.isSecret(node.attributes())) {
       tracker.delivered(call, namespace, name, 0, node.stat().modifiedRevision());
     }
-    Supplier<byte[]> json = () -> options.encode.apply(Item.of(name, published, node, options.withContent));
+    Supplier<byte[]> json =
+        () -> options.encode.apply(Item.of(name, published, node, options.withContent));
     return options.withContent ? views.encoded("event\n" + event.path(), node, json) : json.get();
   }
 

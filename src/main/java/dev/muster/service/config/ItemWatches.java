@@ -1,12 +1,11 @@
 package dev.muster.service.config;
 
-import dev.muster.service.watch.Inputs;
-import dev.muster.service.watch.Trigger;
-import org.jspecify.annotations.Nullable;
 import dev.muster.config.effective.layer.RepositoryLayout;
 import dev.muster.config.effective.search.Footprint;
 import dev.muster.config.item.Configs;
 import dev.muster.config.rollout.Rollouts;
+import dev.muster.service.watch.Inputs;
+import dev.muster.service.watch.Trigger;
 import dev.muster.store.core.Event;
 import dev.muster.store.core.Path;
 import dev.muster.store.memory.Heap;
@@ -20,8 +19,8 @@ import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Watches items by name, together with their rollouts, so that a write wakes only the queries that

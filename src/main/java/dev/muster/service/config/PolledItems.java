@@ -1,7 +1,5 @@
 package dev.muster.service.config;
 
-import dev.muster.service.watch.Inputs;
-import java.util.function.Supplier;
 import dev.muster.access.AccessNodes;
 import dev.muster.access.permission.TreeAddresses;
 import dev.muster.access.permission.Verb;
@@ -20,6 +18,7 @@ import dev.muster.service.RequestLimits;
 import dev.muster.service.Workers;
 import dev.muster.service.config.BatchPollService.ChangedItem;
 import dev.muster.service.config.BatchPollService.Changes;
+import dev.muster.service.watch.Inputs;
 import dev.muster.service.watch.LateSubscription;
 import dev.muster.service.watch.Observation;
 import dev.muster.service.watch.StateQuery;
@@ -36,6 +35,7 @@ import dev.muster.store.watch.Scope;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -67,7 +67,8 @@ final class PolledItems implements StateQuery<Changes> {
   record Request(
       Watchlist list,
       boolean withContent,
-      boolean subscribes, @Nullable Function<ChangedItem, byte[]> encode) {}
+      boolean subscribes,
+      @Nullable Function<ChangedItem, byte[]> encode) {}
 
   final LateSubscription subscription = new LateSubscription();
 
@@ -80,7 +81,7 @@ final class PolledItems implements StateQuery<Changes> {
   private @Nullable Caller authorized;
 
   private long authorizedRevision;
- private List<Path> labels = List.of();
+  private List<Path> labels = List.of();
 
   PolledItems(Shared node, Call call, Request request) {
     this.node = node;
@@ -106,8 +107,8 @@ final class PolledItems implements StateQuery<Changes> {
       subscription.open(() -> node.tracker.poll(call, "", list));
     }
     labels = labels(state);
- State view = state;
- for (Path label : labels) {
+    State view = state;
+    for (Path label : labels) {
       view = LabelView.of(view, label.name());
     }
     List<Difference> found = list.differences(view, call.caller().recipient());
@@ -218,7 +219,11 @@ final class PolledItems implements StateQuery<Changes> {
     List<byte[]> changed = new ArrayList<>();
     long bytes = ENVELOPE_BYTES;
     for (Difference change : found) {
-      byte[] encoded = encode(change, found.size() <= CACHED_ITEMS_MAX, () -> encoder.apply(describe(state, change)));
+      byte[] encoded =
+          encode(
+              change,
+              found.size() <= CACHED_ITEMS_MAX,
+              () -> encoder.apply(describe(state, change)));
       bytes += Math.max(encoded.length, contentBytes(change)) + 1;
       if (bytes > RequestLimits.CONTENTS_BYTES_MAX && !changed.isEmpty()) {
         break;
@@ -237,7 +242,13 @@ final class PolledItems implements StateQuery<Changes> {
       return encode.get();
     }
     String key =
-        "poll\n" + change.namespace() + '\n' + change.name() + '\n' + change.revision() + request.withContent;
+        "poll\n"
+            + change.namespace()
+            + '\n'
+            + change.name()
+            + '\n'
+            + change.revision()
+            + request.withContent;
     return node.views.encoded(key, item, encode);
   }
 

@@ -1,6 +1,5 @@
 package dev.muster.service.config;
 
-import java.util.stream.IntStream;
 import dev.muster.access.permission.Verb;
 import dev.muster.config.application.process.ContestedNames;
 import dev.muster.config.application.process.Credential;
@@ -33,6 +32,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /** Records the processes that authorized requests come from, and what they read. */
@@ -212,7 +212,8 @@ public class ProcessTracker {
     IntStream.range(0, targets.size())
         .filter(i -> targets.revision(i) > 0 && targets.path(i).startsWith(folder))
         .limit(ProcessLimits.READINGS_MAX + 1) // The record then shows that it is partial.
-        .mapToObj(i -> Reading.ofItem(Configs.name(Path.trusted(targets.path(i))), targets.revision(i)))
+        .mapToObj(
+            i -> Reading.ofItem(Configs.name(Path.trusted(targets.path(i))), targets.revision(i)))
         .forEach(reading -> record(namespace, identity, reading, false));
   }
 

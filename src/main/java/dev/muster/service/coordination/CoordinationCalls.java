@@ -1,8 +1,5 @@
 package dev.muster.service.coordination;
 
-import dev.muster.service.watch.Read;
-import dev.muster.service.watch.Watch;
-import dev.muster.subscription.Subscription;
 import dev.muster.access.permission.Address;
 import dev.muster.coordination.PrimitiveKey;
 import dev.muster.coordination.SessionEpochs;
@@ -15,17 +12,19 @@ import dev.muster.service.Versioned;
 import dev.muster.service.Visibility;
 import dev.muster.service.Workers;
 import dev.muster.service.watch.BlockingQueries;
+import dev.muster.service.watch.ConditionWait;
 import dev.muster.service.watch.Observation;
+import dev.muster.service.watch.Read;
 import dev.muster.service.watch.ReadOptions;
 import dev.muster.service.watch.StateQuery;
-import dev.muster.service.watch.ConditionWait;
+import dev.muster.service.watch.Watch;
 import dev.muster.service.watch.WatchPoint;
 import dev.muster.store.core.Node;
 import dev.muster.store.core.Path;
 import dev.muster.store.core.State;
 import dev.muster.store.replicated.ReplicatedStore;
 import dev.muster.store.session.Sessions;
-import dev.muster.store.watch.Changes;
+import dev.muster.subscription.Subscription;
 import io.smallrye.mutiny.Uni;
 import jakarta.inject.Singleton;
 import java.time.Duration;
@@ -157,8 +156,6 @@ class CoordinationCalls {
           points.apply(state).forEach(point -> watch(point, state.revision()));
         }
       }
-
-      
 
       @Override
       protected State timedOut() {

@@ -1,7 +1,5 @@
 package dev.muster.service.coordination;
 
-import dev.muster.service.watch.Read;
-import java.util.function.Function;
 import static dev.muster.service.coordination.CoordinationCalls.address;
 
 import com.fasterxml.jackson.databind.util.RawValue;
@@ -17,6 +15,7 @@ import dev.muster.service.Workers;
 import dev.muster.service.watch.BlockingQueries;
 import dev.muster.service.watch.ChangeStream;
 import dev.muster.service.watch.Observation;
+import dev.muster.service.watch.Read;
 import dev.muster.service.watch.ReadOptions;
 import dev.muster.service.watch.StateQuery;
 import dev.muster.service.watch.StreamEvent;
@@ -35,6 +34,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.jspecify.annotations.Nullable;
 
@@ -86,7 +86,7 @@ public class GroupService {
   }
 
   public Read<byte[]> get(PrimitiveKey key, Cursor cursor, Function<GroupDetail, byte[]> encode) {
- StateQuery<byte[]> query =
+    StateQuery<byte[]> query =
         state -> {
           Node group = key.find(state);
           NavigableMap<String, Node> members = CoordinationCalls.children(group);

@@ -12,16 +12,15 @@ import dev.muster.service.Payload;
 import dev.muster.service.Versioned;
 import dev.muster.service.Workers;
 import dev.muster.service.watch.BlockingQueries;
+import dev.muster.service.watch.ConditionWait;
 import dev.muster.service.watch.Observation;
 import dev.muster.service.watch.ReadOptions;
 import dev.muster.service.watch.StateQuery;
-import dev.muster.service.watch.ConditionWait;
 import dev.muster.service.watch.WatchPoint;
 import dev.muster.store.core.Bytes;
 import dev.muster.store.core.Node;
 import dev.muster.store.core.State;
 import dev.muster.store.session.SessionId;
-import dev.muster.store.watch.Changes;
 import io.smallrye.mutiny.Uni;
 import jakarta.inject.Singleton;
 import java.time.Duration;
@@ -176,8 +175,6 @@ public class QueueService {
         watch(WatchPoint.subtree(key.path()), state.revision());
       }
     }
-
-    
 
     @Override
     protected Optional<Queues.ClaimedItem> timedOut() {

@@ -1,6 +1,5 @@
 package dev.muster.service.coordination;
 
-import dev.muster.service.watch.Read;
 import static dev.muster.service.coordination.CoordinationCalls.address;
 
 import dev.muster.coordination.CoordinationLimits;
@@ -23,6 +22,7 @@ import dev.muster.service.coordination.SyncViews.SyncSummary;
 import dev.muster.service.watch.BlockingQueries;
 import dev.muster.service.watch.ChangeStream;
 import dev.muster.service.watch.Observation;
+import dev.muster.service.watch.Read;
 import dev.muster.service.watch.ReadOptions;
 import dev.muster.service.watch.StateQuery;
 import dev.muster.service.watch.WatchPoint;
@@ -85,7 +85,7 @@ public class SyncService {
   }
 
   public Read<byte[]> getElection(SyncKey key, Function<Election, byte[]> encode) {
- return read(key, views -> encode.apply(views.election()));
+    return read(key, views -> encode.apply(views.election()));
   }
 
   public Uni<Versioned<SemaphorePage>> listSemaphores(
@@ -167,11 +167,11 @@ public class SyncService {
 
   private <T> Uni<Versioned<T>> get(
       Call call, SyncKey key, ReadOptions options, Function<SyncViews, T> view) {
- return read(key, view).run(call, options);
- }
+    return read(key, view).run(call, options);
+  }
 
- private <T> Read<T> read(SyncKey key, Function<SyncViews, T> view) {
- StateQuery<T> query =
+  private <T> Read<T> read(SyncKey key, Function<SyncViews, T> view) {
+    StateQuery<T> query =
         state -> {
           Synchronizer sync = find(state, key);
           return Observation.ofSubtree(sync.node(), () -> view.apply(new SyncViews(state, sync)));

@@ -1,9 +1,5 @@
 package dev.muster.service.discovery;
 
-import dev.muster.service.watch.Read;
-import dev.muster.service.watch.Watch;
-import java.util.function.BiFunction;
-import dev.muster.service.Visibility;
 import dev.muster.access.permission.Address;
 import dev.muster.discovery.catalog.Selection;
 import dev.muster.discovery.catalog.ServiceSettings;
@@ -17,12 +13,15 @@ import dev.muster.service.Listing;
 import dev.muster.service.NamespaceChecks;
 import dev.muster.service.ReaderTracker;
 import dev.muster.service.Versioned;
+import dev.muster.service.Visibility;
 import dev.muster.service.watch.BlockingQueries;
 import dev.muster.service.watch.ChangeStream;
 import dev.muster.service.watch.Observation;
+import dev.muster.service.watch.Read;
 import dev.muster.service.watch.ReadOptions;
 import dev.muster.service.watch.StateQuery;
 import dev.muster.service.watch.StreamEvent;
+import dev.muster.service.watch.Watch;
 import dev.muster.service.watch.WatchPoint;
 import dev.muster.store.core.Bytes;
 import dev.muster.store.core.Event;
@@ -37,6 +36,7 @@ import io.smallrye.mutiny.Uni;
 import jakarta.inject.Singleton;
 import java.util.Collections;
 import java.util.Map;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -93,7 +93,10 @@ public class CatalogService {
     return services(namespace, service, true, render).run(call, options);
   }
 
-  private <T> Read<T> services(@Nullable String namespace, @Nullable String service, boolean isComplete,
+  private <T> Read<T> services(
+      @Nullable String namespace,
+      @Nullable String service,
+      boolean isComplete,
       Function<ServiceSet, Observation<T>> render) {
     Path path;
     Address address;

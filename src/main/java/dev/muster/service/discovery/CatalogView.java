@@ -1,12 +1,12 @@
 package dev.muster.service.discovery;
 
-import dev.muster.service.watch.Views;
-import dev.muster.service.watch.Observation;
-import java.util.function.Supplier;
 import dev.muster.service.Versioned;
 import dev.muster.service.Workers;
+import dev.muster.service.watch.Observation;
+import dev.muster.service.watch.Views;
 import dev.muster.store.core.Node;
 import dev.muster.store.core.State;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** An immutable part of the catalog. It decodes lazily, so adapters can cache their encodings. */

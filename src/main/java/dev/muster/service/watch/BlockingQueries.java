@@ -2,7 +2,6 @@ package dev.muster.service.watch;
 
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
-import java.util.List;
 import dev.muster.error.ErrorCode;
 import dev.muster.error.MusterException;
 import dev.muster.service.Call;
@@ -19,6 +18,7 @@ import io.smallrye.mutiny.Uni;
 import io.smallrye.mutiny.infrastructure.Infrastructure;
 import io.vertx.core.Vertx;
 import jakarta.inject.Singleton;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -32,12 +32,13 @@ import org.jspecify.annotations.Nullable;
 public class BlockingQueries {
   private static final Executor POOL = task -> Infrastructure.getDefaultWorkerPool().execute(task);
 
- private final ReplicatedStore store;
+  private final ReplicatedStore store;
   private final WaitingCalls waiting;
   private final Vertx vertx;
   private final SharedReads reads;
   private final SharedBuilds<State> builds;
   private final PollWorkers pollWorkers = new PollWorkers(POOL);
+
   /** The views without a result, for as long as a watch refers to them. */
   private final Cache<Inputs, View> byInputs =
       Caffeine.newBuilder().executor(Runnable::run).weakValues().build();
@@ -63,7 +64,8 @@ public class BlockingQueries {
       Call call, ReadOptions options, Function<State, T> reader) {
     return state(call, options)
         .flatMap(state ->
-            Workers.offload(() -> Versioned.at(state.revision(), evaluate(state, reader)).largeIf(true)));
+            Workers.offload(
+                () -> Versioned.at(state.revision(), evaluate(state, reader)).largeIf(true)));
   }
 
   /**
@@ -94,7 +96,7 @@ public class BlockingQueries {
   }
 
   /** Runs one watch, whose caller has been authorized. */
- public <T> Uni<Versioned<T>> poll(Watch<T> watch) {
+  public <T> Uni<Versioned<T>> poll(Watch<T> watch) {
     return new Poll<>(this, watch, List.of()).start(watch.options.timeout());
   }
 
@@ -169,7 +171,7 @@ public class BlockingQueries {
   }
 
   static MusterException notReached(long revision, State state) {
- long actual = state.revision();
+    long actual = state.revision();
     return new MusterException(
             ErrorCode.REVISION_NOT_REACHED,
             "This node has not reached revision " + revision + "; it is at " + actual + ".")
@@ -195,8 +197,6 @@ public class BlockingQueries {
                 },
                 System::nanoTime));
   }
-
-  
 
   ReplicatedStore store() {
     return store;

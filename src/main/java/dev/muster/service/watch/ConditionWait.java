@@ -1,8 +1,8 @@
 package dev.muster.service.watch;
 
-import java.util.function.Predicate;
-import dev.muster.store.watch.Changes;
 import dev.muster.service.Call;
+import dev.muster.store.watch.Changes;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** Waits for a condition of the state that has no version, such as a caller's turn for a lock. */
@@ -37,7 +37,8 @@ public abstract class ConditionWait<T> extends Wait<T> {
     watch(point, afterRevision, any -> true);
   }
 
-  protected final void watch(WatchPoint point, long afterRevision, Predicate<Changes.Batch> isRelevant) {
+  protected final void watch(
+      WatchPoint point, long afterRevision, Predicate<Changes.Batch> isRelevant) {
     Trigger current = trigger;
     if (current == null) {
       Trigger created = new Trigger();
@@ -50,13 +51,13 @@ public abstract class ConditionWait<T> extends Wait<T> {
       trigger = created;
     }
     current.on(queries().store(), point, afterRevision, isRelevant);
- }
+  }
 
   private void fired(Trigger fired, @Nullable Throwable failure) {
     if (trigger == fired) {
       trigger = null;
       if (failure == null) {
- changed();
+        changed();
       } else {
         fail(failure);
       }
@@ -90,9 +91,9 @@ public abstract class ConditionWait<T> extends Wait<T> {
       queries().vertx().cancelTimer(sessionTimer);
     }
     Trigger current = trigger;
- trigger = null;
- if (current != null) {
- current.cancel(false);
- }
+    trigger = null;
+    if (current != null) {
+      current.cancel(false);
+    }
   }
 }

@@ -3,7 +3,6 @@ package dev.muster.service.watch;
 import dev.muster.error.MusterException;
 import dev.muster.service.Versioned;
 import dev.muster.store.core.Node;
-import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -75,6 +74,4 @@ public record Observation<T>(
   public Observation<T> in(View shared) {
     return new Observation<>(version, value, slow, fingerprint, cacheKey, shared, isUnchanged);
   }
-
-  
 }

@@ -1,10 +1,7 @@
 package dev.muster.service.watch;
 
-import dev.muster.service.Workers;
-import io.smallrye.mutiny.Uni;
 import java.util.List;
 import java.util.concurrent.Executor;
-import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jboss.threads.ViewExecutor;
 
@@ -33,6 +30,5 @@ final class PollWorkers {
   /** Returns the queue of the polls that watch a part of the tree. */
   Executor of(WatchPoint point) {
     return queues.get(Math.floorMod(point.path().hashCode(), QUEUES));
-    
   }
 }

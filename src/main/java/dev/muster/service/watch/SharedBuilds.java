@@ -16,18 +16,17 @@ import java.util.function.Supplier;
  * occupies one worker thread. Thread-safe.
  *
  * <p>The queued requests run one after another and all see the same state, so the first one fills
- * the cache and the others find their response there. Requests that arrive meanwhile form
- * the next round, which reads the newest state and thereby skips the revisions in between.
+ * the cache and the others find their response there. Requests that arrive meanwhile form the next
+ * round, which reads the newest state and thereby skips the revisions in between.
  */
 final class SharedBuilds<S> {
   private final Supplier<S> latest;
-  
 
   /** The next round of each key that a worker is serving. */
   private final Map<Object, List<Consumer<S>>> nextRounds = new HashMap<>();
 
   SharedBuilds(Supplier<S> latest) {
- this.latest = latest;
+    this.latest = latest;
   }
 
   /** Applies a function to a state that was read after the subscription. Emits on the worker. */

@@ -17,8 +17,6 @@ public final class Trigger extends TrackedFuture<Boolean> {
   /** Guarded by this. */
   private final List<CompletableFuture<?>> watches = new ArrayList<>(2);
 
-  
-
   public void on(CompletableFuture<?> watch) {
     follow(watch, any -> fire());
   }
@@ -40,8 +38,8 @@ public final class Trigger extends TrackedFuture<Boolean> {
           if (changes instanceof Changes.Batch batch && !isRelevant.test(batch)) {
             on(store, point, batch.upTo(), isRelevant);
           } else {
- fire();
- }
+            fire();
+          }
         });
   }
 
@@ -56,7 +54,7 @@ public final class Trigger extends TrackedFuture<Boolean> {
           if (failure == null) {
             handler.accept(value);
           } else if (!watch.isCancelled()) {
- completeExceptionally(failure);
+            completeExceptionally(failure);
           }
           return value;
         });

@@ -11,7 +11,8 @@ import org.jspecify.annotations.Nullable;
  * One result of a query, and the watches that wait for it to change. Thread-safe.
  *
  * <p>All callers that get the same result use the same view, which they find in {@link Views}. The
- * view watches the store once for all of them. Callers whose results differ still share a view, without a body, if their {@link Inputs} are equal.
+ * view watches the store once for all of them. Callers whose results differ still share a view,
+ * without a body, if their {@link Inputs} are equal.
  */
 public class View {
   /** The encoded result, for as long as {@link Views} or a response holds it. */

@@ -140,7 +140,9 @@ public class Views {
   /** Returns the view of a result that derives from a source. See {@link #observe}. */
   public View viewOf(String key, Object source, long variant) {
     for (View each : of(key)) {
-      if (each instanceof OfSource view && view.variant == variant && view.source.refersTo(source)) {
+      if (each instanceof OfSource view
+          && view.variant == variant
+          && view.source.refersTo(source)) {
         return view;
       }
     }

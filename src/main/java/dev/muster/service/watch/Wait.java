@@ -101,8 +101,8 @@ public abstract class Wait<T> {
   }
 
   final boolean hasEnded() {
- return ended;
- }
+    return ended;
+  }
 
   final BlockingQueries queries() {
     return queries;

@@ -25,8 +25,6 @@ public class WaitingCalls {
   /** The memory of a waiting HTTP request, excluding its connection. Measured at 7 to 9 KiB. */
   public static final long CALL_BYTES = 10 << 10;
 
-  
-
   /** The memory of each unit of weight after the first: an entry, or four paths of the tree. */
   private static final long WEIGHT_BYTES = 2 << 10;
 

@@ -6,11 +6,9 @@ import dev.muster.service.Errors;
 import dev.muster.service.Versioned;
 import dev.muster.store.core.Path;
 import dev.muster.store.core.State;
-import dev.muster.store.replicated.ReplicatedStore;
 import dev.muster.subscription.Subscription;
 import io.smallrye.mutiny.Uni;
 import java.util.Arrays;
-import java.util.List;
 import java.util.Objects;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -133,7 +131,9 @@ public final class Watch<T> {
   /** Compares with the newest state on a worker. The result arrives on the event loop. */
   Uni<Boolean> compareOnWorker() {
     Poll<?> owner = Objects.requireNonNull(poll);
-    return owner.queries().onWorker(point, turnKey, newest -> owner.hasEnded() || compare(newest, true));
+    return owner
+        .queries()
+        .onWorker(point, turnKey, newest -> owner.hasEnded() || compare(newest, true));
   }
 
   /**
@@ -163,7 +163,8 @@ public final class Watch<T> {
       } else {
         Objects.requireNonNull(poll).requireRoom(this);
         T built = BlockingQueries.evaluate(state, at -> found.value().get());
-        value = new Versioned<>(built, found.version(), state.revision(), false, false, found.slow());
+        value =
+            new Versioned<>(built, found.version(), state.revision(), false, false, found.slow());
       }
     } catch (RuntimeException failure) {
       error = Errors.of(failure);

@@ -1,6 +1,5 @@
 package dev.muster.protocol.rest;
 
-import java.util.stream.Stream;
 import static io.restassured.RestAssured.given;
 import static org.hamcrest.Matchers.equalTo;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -22,6 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -117,7 +117,8 @@ class LongPollsTest extends LongPollTestBase {
     long revision = Http.put(namespace, "x", "one");
     var first = poll(Http.itemPath(namespace, "x"), revision, 50);
     awaitWaitingCalls(1);
-    var others = Stream.generate(() -> poll(Http.itemPath(namespace, "x"), revision, 50)).limit(5).toList();
+    var others =
+        Stream.generate(() -> poll(Http.itemPath(namespace, "x"), revision, 50)).limit(5).toList();
     awaitWaitingCalls(6);
     assertEquals(2, store.waitingWatches(), "the item and its rollout");
 

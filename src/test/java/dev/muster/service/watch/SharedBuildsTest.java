@@ -52,7 +52,10 @@ class SharedBuildsTest {
 
   private void request(String key, Runnable duringBuild) {
     builds
-        .run(key, workers::add, state -> {
+        .run(
+            key,
+            workers::add,
+            state -> {
               duringBuild.run();
               return key + "@" + state;
             })

@@ -1,7 +1,5 @@
 package dev.muster.compat.consul.kv;
 
-import dev.muster.service.watch.Inputs;
-import dev.muster.service.watch.Trigger;
 import dev.muster.access.permission.Verb;
 import dev.muster.compat.consul.kv.KvOperation.KvVerb;
 import dev.muster.config.ParseExecutor;
@@ -26,6 +24,7 @@ import dev.muster.service.config.ItemKey;
 import dev.muster.service.config.ItemWatches;
 import dev.muster.service.config.SecretAccess;
 import dev.muster.service.watch.BlockingQueries;
+import dev.muster.service.watch.Inputs;
 import dev.muster.service.watch.Observation;
 import dev.muster.service.watch.ReadOptions;
 import dev.muster.service.watch.StateQuery;
@@ -359,7 +358,7 @@ public class KvService {
 
           @Override
           public Inputs furtherInputs() {
- return watches.rolloutsBelow(nearestFolder);
+            return watches.rolloutsBelow(nearestFolder);
           }
 
           @Override

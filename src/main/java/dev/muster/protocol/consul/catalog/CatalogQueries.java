@@ -6,7 +6,6 @@ import dev.muster.compat.consul.agent.ServiceEntry;
 import dev.muster.discovery.ForeignNames;
 import dev.muster.protocol.consul.ConsulQuery;
 import dev.muster.protocol.http.HttpResult;
-import dev.muster.service.watch.Views;
 import dev.muster.protocol.http.adapter.Exchange;
 import dev.muster.service.Versioned;
 import dev.muster.service.cluster.ReplicaStatus;
@@ -17,6 +16,7 @@ import dev.muster.service.discovery.ServiceKey;
 import dev.muster.service.discovery.ServiceView;
 import dev.muster.service.watch.Observation;
 import dev.muster.service.watch.ReadOptions;
+import dev.muster.service.watch.Views;
 import io.smallrye.mutiny.Uni;
 import jakarta.inject.Singleton;
 import java.nio.charset.StandardCharsets;
@@ -39,8 +39,7 @@ class CatalogQueries {
   private final Views views;
   private final ReplicaStatus replica;
 
-  CatalogQueries(
-      CatalogService catalog, AgentService agents, Views views, ReplicaStatus replica) {
+  CatalogQueries(CatalogService catalog, AgentService agents, Views views, ReplicaStatus replica) {
     this.replica = replica;
     this.catalog = catalog;
     this.agents = agents;

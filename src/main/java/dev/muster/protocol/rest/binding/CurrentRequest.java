@@ -3,7 +3,6 @@ package dev.muster.protocol.rest.binding;
 import dev.muster.protocol.http.EntityTag;
 import dev.muster.protocol.http.HttpCalls;
 import dev.muster.service.Call;
-import dev.muster.service.watch.ReadOptions;
 import dev.muster.store.replicated.write.Precondition;
 import io.vertx.ext.web.RoutingContext;
 import java.util.function.Supplier;

@@ -116,7 +116,8 @@ public final class Endpoint {
     for (int i = 1; i < literals.length; i++) {
       boolean isLast = i == literals.length - 1;
       start = end;
-      end = isLast && isMultiSegment ? path.length() - literals[i].length() : segmentEnd(path, start);
+      end =
+          isLast && isMultiSegment ? path.length() - literals[i].length() : segmentEnd(path, start);
       int lengthMin = isLast && mayBeEmpty ? 0 : 1;
       if (end - start < lengthMin || !path.startsWith(literals[i], end)) {
         return -1;

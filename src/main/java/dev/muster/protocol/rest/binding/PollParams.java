@@ -29,7 +29,7 @@ public record PollParams(
   }
 
   private ReadOptions options(ToIntFunction<RoutingContext> waitSeconds) {
-    
+
     return new ReadParams(consistency)
         .options()
         .waitingFor(

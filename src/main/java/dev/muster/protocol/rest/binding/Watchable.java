@@ -7,8 +7,8 @@ import java.lang.annotation.Target;
 
 /**
  * Lets a batch poll watch a GET endpoint. The annotated method is in the same resource, and returns
- * the endpoint's {@code Read<byte[]>} of JSON. Its parameters are those of the endpoint with the same
- * names.
+ * the endpoint's {@code Read<byte[]>} of JSON. Its parameters are those of the endpoint with the
+ * same names.
  *
  * <p>The read is reused for all callers, so it may depend only on those parameters and on the kind
  * of the {@code Prefer} header: absent, present, or with {@code return=minimal}.

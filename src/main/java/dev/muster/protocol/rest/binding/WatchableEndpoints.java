@@ -1,21 +1,14 @@
 package dev.muster.protocol.rest.binding;
 
-import java.util.function.Function;
-import dev.muster.service.watch.Read;
-import dev.muster.protocol.http.Headers;
-import java.lang.reflect.Method;
-import java.util.Map;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.stream.Stream;
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import dev.muster.error.MusterException;
+import dev.muster.protocol.http.Headers;
 import dev.muster.protocol.http.HttpResult;
 import dev.muster.protocol.http.Query;
 import dev.muster.protocol.http.RequestPath;
-import dev.muster.service.Call;
 import dev.muster.service.Errors;
-import dev.muster.service.watch.ReadOptions;
+import dev.muster.service.watch.Read;
 import dev.muster.store.memory.Heap;
 import io.smallrye.mutiny.Uni;
 import io.vertx.ext.web.RoutingContext;
@@ -26,18 +19,23 @@ import jakarta.ws.rs.BeanParam;
 import java.lang.reflect.AnnotatedElement;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Method;
 import java.lang.reflect.Parameter;
 import java.lang.reflect.RecordComponent;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jboss.resteasy.reactive.RestQuery;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Binds the paths in a batch poll to the reads of the {@link Watchable} endpoints. A watch therefore
- * has the same validation, permissions and response as a GET of its path.
+ * Binds the paths in a batch poll to the reads of the {@link Watchable} endpoints. A watch
+ * therefore has the same validation, permissions and response as a GET of its path.
  */
 @Singleton
 public class WatchableEndpoints {
@@ -109,9 +107,11 @@ public class WatchableEndpoints {
     if (target.setsConsistency) {
       throw MusterException.invalidParameter(Query.CONSISTENCY, "belongs in the poll's own URL");
     }
-    return target.reads.computeIfAbsent(preference,
+    return target.reads.computeIfAbsent(
+        preference,
         first ->
-            CurrentRequest.during(context, target.entry, () -> target.route.read(target.arguments)));
+            CurrentRequest.during(
+                context, target.entry, () -> target.route.read(target.arguments)));
   }
 
   /**
@@ -133,7 +133,10 @@ public class WatchableEndpoints {
         return new Target(
             route,
             values(route.arguments, path, query),
-            new CurrentRequest.Entry(PollParams.normalize(rawQuery), PageParams.listId(path, query)), query.text(Query.CONSISTENCY) != null, new ConcurrentHashMap<>(2));
+            new CurrentRequest.Entry(
+                PollParams.normalize(rawQuery), PageParams.listId(path, query)),
+            query.text(Query.CONSISTENCY) != null,
+            new ConcurrentHashMap<>(2));
       }
     }
     throw MusterException.invalidField(
@@ -163,7 +166,7 @@ public class WatchableEndpoints {
   private static final class Route {
     private final Endpoint endpoint;
     private final Object resource;
- private final Method watchable;
+    private final Method watchable;
 
     /** The segments of the path template. Only the last one may stand for several. */
     private final List<String> template;
@@ -172,8 +175,8 @@ public class WatchableEndpoints {
     private final List<Argument> arguments = new ArrayList<>();
 
     Route(Endpoint endpoint, Object resource, Method watchable) {
- watchable.setAccessible(true);
- this.watchable = watchable;
+      watchable.setAccessible(true);
+      this.watchable = watchable;
       this.endpoint = endpoint;
       this.resource = resource;
       this.isOpenEnded = endpoint.template().endsWith(":.+}");
@@ -194,14 +197,17 @@ public class WatchableEndpoints {
 
     @SuppressWarnings("unchecked") // Required by Watchable.
     Read<byte[]> read(List<@Nullable Object> values) {
-      List<String> names = Stream.of(endpoint.method().getParameters()).map(Parameter::getName).toList();
+      List<String> names =
+          Stream.of(endpoint.method().getParameters()).map(Parameter::getName).toList();
       for (Object value : values) {
         if (value instanceof StreamParams stream) {
           var _ = stream.isRequested(); // Rejects the parameters of a stream.
         }
       }
       Object[] own =
-          Stream.of(watchable.getParameters()).map(each -> values.get(names.indexOf(each.getName()))).toArray();
+          Stream.of(watchable.getParameters())
+              .map(each -> values.get(names.indexOf(each.getName())))
+              .toArray();
       try {
         return (Read<byte[]>) watchable.invoke(resource, own);
       } catch (ReflectiveOperationException e) {

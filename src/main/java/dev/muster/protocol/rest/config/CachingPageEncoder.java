@@ -2,9 +2,9 @@ package dev.muster.protocol.rest.config;
 
 import dev.muster.format.json.Json;
 import dev.muster.protocol.http.HttpResult;
-import dev.muster.service.watch.Views;
 import dev.muster.service.Versioned;
 import dev.muster.service.Workers;
+import dev.muster.service.watch.Views;
 import io.smallrye.mutiny.Uni;
 import jakarta.inject.Singleton;
 
@@ -25,6 +25,7 @@ public class CachingPageEncoder {
   }
 
   private HttpResult withPage(HttpResult head, Object page) {
-    return head.withJson(views.encoded("page@" + System.identityHashCode(page), page, () -> Json.encode(page)));
+    return head.withJson(
+        views.encoded("page@" + System.identityHashCode(page), page, () -> Json.encode(page)));
   }
 }

@@ -1,14 +1,12 @@
 package dev.muster.protocol.rest.config;
 
-import dev.muster.format.json.Json;
 import static dev.muster.protocol.rest.binding.CurrentRequest.context;
 
 import dev.muster.error.MusterException;
-
+import dev.muster.format.json.Json;
 import dev.muster.protocol.http.EntityTag;
 import dev.muster.protocol.http.Headers;
 import dev.muster.protocol.http.HttpResult;
-import dev.muster.service.watch.Views;
 import dev.muster.protocol.rest.binding.PollParams;
 import dev.muster.protocol.rest.binding.ReadParams;
 import dev.muster.protocol.rest.binding.StreamParams;
@@ -40,8 +38,7 @@ public final class ConfigHttp {
     return text;
   }
 
-  static StreamOptions streamOptions(
-      PollParams poll, StreamParams stream, boolean withContent) {
+  static StreamOptions streamOptions(PollParams poll, StreamParams stream, boolean withContent) {
     return new StreamOptions(
         new ReadParams(poll.consistency()).options(),
         stream.resumeRevision(),

@@ -13,7 +13,6 @@ import dev.muster.protocol.http.ClientHeaders;
 import dev.muster.protocol.http.EntityTag;
 import dev.muster.protocol.http.HttpResult;
 import dev.muster.protocol.http.MediaTypes;
-import dev.muster.service.watch.Views;
 import dev.muster.protocol.rest.binding.Accepts;
 import dev.muster.protocol.rest.binding.ApiHeader;
 import dev.muster.protocol.rest.binding.DirectWriteParams;
@@ -69,16 +68,11 @@ public class ConfigItemResource {
   private final ConfigService configs;
   private final ConfigStreamService streams;
   private final PublishService publisher;
-  
 
-  ConfigItemResource(
-      ConfigService configs,
-      ConfigStreamService streams,
-      PublishService publisher) {
+  ConfigItemResource(ConfigService configs, ConfigStreamService streams, PublishService publisher) {
     this.configs = configs;
     this.streams = streams;
     this.publisher = publisher;
-    
   }
 
   public record MetadataParams(

@@ -1,12 +1,11 @@
 package dev.muster.protocol.rest.config;
 
-import dev.muster.format.json.Json;
 import static dev.muster.protocol.rest.binding.CurrentRequest.call;
 
 import dev.muster.config.item.ItemMetadata;
 import dev.muster.error.MusterException;
+import dev.muster.format.json.Json;
 import dev.muster.protocol.http.HttpResult;
-import dev.muster.service.watch.Views;
 import dev.muster.protocol.rest.binding.Accepts;
 import dev.muster.protocol.rest.binding.ApiHeader;
 import dev.muster.protocol.rest.binding.PageParams;
@@ -39,12 +38,10 @@ import org.jspecify.annotations.Nullable;
 public class ConfigsResource {
   private final ConfigService configs;
   private final ConfigStreamService streams;
-  
 
   ConfigsResource(ConfigService configs, ConfigStreamService streams) {
     this.configs = configs;
     this.streams = streams;
-    
   }
 
   @GET

@@ -1,19 +1,14 @@
 package dev.muster.protocol.rest.config;
 
-import java.util.function.Function;
-import dev.muster.service.watch.Read;
-import dev.muster.format.json.Json;
-import dev.muster.service.watch.BatchPoll;
-import java.util.ArrayList;
 import static dev.muster.protocol.rest.binding.CurrentRequest.call;
 import static dev.muster.protocol.rest.binding.CurrentRequest.context;
 
+import dev.muster.format.json.Json;
 import dev.muster.protocol.http.Bodies;
 import dev.muster.protocol.http.BodyBudget;
 import dev.muster.protocol.http.ContentEncoding;
 import dev.muster.protocol.http.Headers;
 import dev.muster.protocol.http.HttpResult;
-import dev.muster.service.watch.Views;
 import dev.muster.protocol.rest.binding.Accepts;
 import dev.muster.protocol.rest.binding.ApiHeader;
 import dev.muster.protocol.rest.binding.CountsHeader;
@@ -23,9 +18,10 @@ import dev.muster.protocol.rest.binding.WatchableEndpoints;
 import dev.muster.service.Action;
 import dev.muster.service.Call;
 import dev.muster.service.RequestLimits;
-import dev.muster.service.Versioned;
 import dev.muster.service.Workers;
 import dev.muster.service.config.BatchPollService;
+import dev.muster.service.watch.BatchPoll;
+import dev.muster.service.watch.Read;
 import dev.muster.service.watch.ReadOptions;
 import dev.muster.service.watch.ReleasingFlatten;
 import io.smallrye.mutiny.Uni;
@@ -35,10 +31,11 @@ import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.Produces;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.SortedMap;
-import java.util.function.BiFunction;
+import java.util.function.Function;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.eclipse.microprofile.openapi.annotations.media.Content;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
@@ -52,16 +49,13 @@ import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 public class PollResource {
   private final BatchPollService polls;
   private final WatchableEndpoints watchable;
-  
+
   private final CountsHeader counts;
 
-  PollResource(
-      BatchPollService polls,
-      WatchableEndpoints watchable,
-      CountsHeader counts) {
+  PollResource(BatchPollService polls, WatchableEndpoints watchable, CountsHeader counts) {
     this.polls = polls;
     this.watchable = watchable;
-    
+
     this.counts = counts;
   }
 
@@ -115,11 +109,12 @@ public class PollResource {
       ReadOptions options) {
     List<BatchPoll.Entry> watches = new ArrayList<>();
     Function<String, Read<byte[]>> reads = watchable.reads(context);
- for (PollBody.Watch watch : body.validWatches()) {
- watches.add(new BatchPoll.Entry(() -> reads.apply(watch.path()), watch.etags()));
+    for (PollBody.Watch watch : body.validWatches()) {
+      watches.add(new BatchPoll.Entry(() -> reads.apply(watch.path()), watch.etags()));
     }
     var items =
-        new BatchPollService.Items(known, Objects.requireNonNullElse(body.content(), false), Json::encode);
+        new BatchPollService.Items(
+            known, Objects.requireNonNullElse(body.content(), false), Json::encode);
     boolean isGzip =
         !watches.isEmpty()
             && Headers.prefersMinimal(context)

@@ -1,6 +1,5 @@
 package dev.muster.protocol.rest.coordination;
 
-import dev.muster.service.watch.Read;
 import static dev.muster.protocol.rest.binding.CurrentRequest.call;
 import static dev.muster.protocol.rest.coordination.CoordinationHttp.okOrAccepted;
 import static dev.muster.protocol.rest.coordination.CoordinationHttp.participant;
@@ -42,6 +41,7 @@ import dev.muster.service.coordination.SyncService.ElectionPage;
 import dev.muster.service.coordination.SyncService.SyncConfigured;
 import dev.muster.service.coordination.SyncService.SyncDeleted;
 import dev.muster.service.coordination.SyncViews.Election;
+import dev.muster.service.watch.Read;
 import dev.muster.store.core.Bytes;
 import io.smallrye.mutiny.Uni;
 import jakarta.ws.rs.BeanParam;
@@ -117,7 +117,6 @@ public class ElectionsResource {
   @APIResponseSchema(Election.class)
   @Events(
       "`elected`, `proclaimed`, `gone` (`session`, `term`, `proclamation`), `queued`, `left`, `settings`")
-  
   public Uni<HttpResult> get(
       @BeanParam ElectionPath path, @BeanParam PollParams poll, @BeanParam StreamParams stream) {
     return stream.isRequested()

@@ -1,7 +1,5 @@
 package dev.muster.protocol.rest.coordination;
 
-import dev.muster.format.json.Json;
-import dev.muster.service.watch.Read;
 import static dev.muster.protocol.rest.binding.CurrentRequest.call;
 import static dev.muster.protocol.rest.binding.CurrentRequest.context;
 import static dev.muster.protocol.rest.coordination.CoordinationHttp.participant;
@@ -9,6 +7,7 @@ import static dev.muster.protocol.rest.coordination.CoordinationHttp.participant
 import dev.muster.coordination.CoordinationLimits;
 import dev.muster.coordination.PrimitiveKey;
 import dev.muster.coordination.recipe.Groups;
+import dev.muster.format.json.Json;
 import dev.muster.protocol.http.HttpResult;
 import dev.muster.protocol.http.JsonText;
 import dev.muster.protocol.rest.binding.Accepts;
@@ -31,6 +30,7 @@ import dev.muster.service.coordination.GroupService.GroupMember;
 import dev.muster.service.coordination.GroupService.GroupPage;
 import dev.muster.service.coordination.GroupService.MemberJoined;
 import dev.muster.service.coordination.GroupService.MemberLeft;
+import dev.muster.service.watch.Read;
 import io.smallrye.mutiny.Uni;
 import jakarta.ws.rs.BeanParam;
 import jakarta.ws.rs.DELETE;
@@ -87,7 +87,6 @@ public class GroupsResource {
       description = "A page contains at most 4 MiB of member data. Follow `next` for the rest.")
   @APIResponseSchema(GroupDetail.class)
   @Events("`joined`, `changed` (a `GroupMember`), `left` (`id`, `revision`)")
-  
   public Uni<HttpResult> get(
       @BeanParam GroupPath path,
       @BeanParam PageParams page,

@@ -4,7 +4,6 @@ import static dev.muster.protocol.rest.binding.CurrentRequest.call;
 
 import dev.muster.format.json.Json;
 import dev.muster.protocol.http.HttpResult;
-import dev.muster.service.watch.Views;
 import dev.muster.protocol.rest.binding.PageParams;
 import dev.muster.protocol.rest.binding.PollParams;
 import dev.muster.service.Cursor;
@@ -12,6 +11,7 @@ import dev.muster.service.discovery.CatalogService;
 import dev.muster.service.discovery.ServiceSet;
 import dev.muster.service.discovery.ServiceSet.AllServicesPage;
 import dev.muster.service.discovery.ServiceSet.ServiceFilter;
+import dev.muster.service.watch.Views;
 import io.smallrye.mutiny.Uni;
 import jakarta.ws.rs.BeanParam;
 import jakarta.ws.rs.GET;

@@ -1,8 +1,5 @@
 package dev.muster.protocol.rest.discovery;
 
-import dev.muster.service.watch.Read;
-import java.util.function.BiFunction;
-import dev.muster.service.Call;
 import static dev.muster.error.MusterException.invalidParameter;
 import static dev.muster.protocol.rest.binding.CurrentRequest.call;
 import static dev.muster.protocol.rest.binding.CurrentRequest.context;
@@ -17,7 +14,6 @@ import dev.muster.error.ErrorCode;
 import dev.muster.error.MusterException;
 import dev.muster.protocol.http.Headers;
 import dev.muster.protocol.http.HttpResult;
-import dev.muster.service.watch.Views;
 import dev.muster.protocol.rest.binding.Accepts;
 import dev.muster.protocol.rest.binding.ApiHeader;
 import dev.muster.protocol.rest.binding.AppliedHeader;
@@ -32,6 +28,7 @@ import dev.muster.protocol.rest.openapi.Events;
 import dev.muster.protocol.rest.openapi.Statuses;
 import dev.muster.protocol.rest.session.KeepAliveParams;
 import dev.muster.service.Action;
+import dev.muster.service.Call;
 import dev.muster.service.Cursor;
 import dev.muster.service.RequestLimits;
 import dev.muster.service.Versioned;
@@ -45,7 +42,9 @@ import dev.muster.service.discovery.RegistrationService.InstanceRemoved;
 import dev.muster.service.discovery.RegistrationService.LeaseRenewed;
 import dev.muster.service.discovery.ServiceView;
 import dev.muster.service.watch.Observation;
+import dev.muster.service.watch.Read;
 import dev.muster.service.watch.ReadOptions;
+import dev.muster.service.watch.Views;
 import dev.muster.store.replicated.ClusterClock;
 import dev.muster.store.replicated.write.Precondition;
 import dev.muster.store.session.SessionId;
@@ -60,6 +59,7 @@ import jakarta.ws.rs.PUT;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.Produces;
 import java.time.Duration;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
@@ -142,7 +142,6 @@ public class InstancesResource {
   @Events(
       "`created`, `changed` (a `ServiceInstance`), `deleted` (`id`, `revision`), `service`"
           + " (`revision`): the service settings changed")
-  
   public Uni<HttpResult> list(
       @BeanParam ServicesResource.ServicePath path,
       @BeanParam InstanceFilter filter,
@@ -207,12 +206,12 @@ public class InstancesResource {
                     ? InstanceJson.compact(service, selection)
                     : InstanceJson.page(service, selection, page));
     return service -> {
-          Observation<byte[]> list = json.apply(service);
-          // The ETag covers all pages, so only a complete list can show that nothing changed.
-          boolean complete = compact || (firstPage && service.size() <= page.limit());
-          return complete ? list.withFingerprint(list.value()) : list;
-        };
-    }
+      Observation<byte[]> list = json.apply(service);
+      // The ETag covers all pages, so only a complete list can show that nothing changed.
+      boolean complete = compact || (firstPage && service.size() <= page.limit());
+      return complete ? list.withFingerprint(list.value()) : list;
+    };
+  }
 
   @GET
   @Path("/{id}")

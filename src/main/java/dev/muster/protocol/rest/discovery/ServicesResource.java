@@ -1,6 +1,5 @@
 package dev.muster.protocol.rest.discovery;
 
-import dev.muster.service.watch.Read;
 import static dev.muster.protocol.rest.binding.CurrentRequest.call;
 import static dev.muster.protocol.rest.binding.CurrentRequest.precondition;
 
@@ -11,7 +10,6 @@ import dev.muster.error.ErrorCode;
 import dev.muster.error.MusterException;
 import dev.muster.format.json.Json;
 import dev.muster.protocol.http.HttpResult;
-import dev.muster.service.watch.Views;
 import dev.muster.protocol.rest.binding.Accepts;
 import dev.muster.protocol.rest.binding.ApiHeader;
 import dev.muster.protocol.rest.binding.PageParams;
@@ -41,7 +39,9 @@ import dev.muster.service.discovery.SubscriberService;
 import dev.muster.service.discovery.SubscriberService.Confirmed;
 import dev.muster.service.discovery.SubscriberService.SubscriberList;
 import dev.muster.service.discovery.SubscriberService.Unsubscribed;
+import dev.muster.service.watch.Read;
 import dev.muster.service.watch.ReadOptions;
+import dev.muster.service.watch.Views;
 import dev.muster.store.replicated.write.Precondition;
 import io.smallrye.mutiny.Uni;
 import jakarta.validation.constraints.Max;
@@ -139,7 +139,6 @@ public class ServicesResource {
   @Produces(HttpResult.JSON)
   @APIResponseSchema(ServicePage.class)
   @Events("`created`, `deleted` (`name`, `revision`)")
-  
   public Uni<HttpResult> list(
       @RestPath String namespace,
       @BeanParam ServiceSearch search,

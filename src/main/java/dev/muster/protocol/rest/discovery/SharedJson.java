@@ -1,16 +1,15 @@
 package dev.muster.protocol.rest.discovery;
 
 import dev.muster.protocol.http.HttpResult;
-import dev.muster.service.watch.Views;
 import dev.muster.service.Cursor;
 import dev.muster.service.Versioned;
 import dev.muster.service.discovery.CatalogView;
 import dev.muster.service.watch.Observation;
+import dev.muster.service.watch.Views;
 import java.util.function.Function;
 
 /** Encodes a view of the catalog once for all identical requests. */
-record SharedJson<V extends CatalogView>(
-    Views views, String key, Function<V, byte[]> encode)
+record SharedJson<V extends CatalogView>(Views views, String key, Function<V, byte[]> encode)
     implements Function<V, Observation<byte[]>> {
   SharedJson(Views views, Cursor page, Function<V, byte[]> encode) {
     this(views, page.limit() + "&" + page, encode);

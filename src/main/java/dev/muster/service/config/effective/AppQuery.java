@@ -36,6 +36,4 @@ public record AppQuery(ClientSpec client, boolean resolve, boolean partial, bool
     return "This configuration needs the reveal permission on: "
         + String.join(", ", layers.withheld());
   }
-
-  
 }

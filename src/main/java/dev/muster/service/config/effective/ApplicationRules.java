@@ -19,7 +19,8 @@ final class ApplicationRules {
   static AppQuery apply(Call call, State state, AppQuery query) {
     String namespace = query.client().namespace();
     ClientSpec client = ApplicationIndex.of(state, namespace).withOwnRules(query.client());
-    for (String item : Stream.concat(client.items().stream(), client.envFiles().stream()).toList()) {
+    for (String item :
+        Stream.concat(client.items().stream(), client.envFiles().stream()).toList()) {
       // The error must not name an item that the caller does not know.
       if (!call.isAllowed(Verb.READ, Addresses.item(namespace, item.replace("?", "")))) {
         call.require(Verb.READ, Addresses.configs(namespace));

@@ -1,6 +1,5 @@
 package dev.muster.service.config.effective;
 
-import java.util.Set;
 import dev.muster.config.effective.EffectiveConfigs;
 import dev.muster.config.effective.layer.Layers;
 import dev.muster.config.effective.layer.Viewer;
@@ -10,6 +9,7 @@ import dev.muster.config.secret.SecretException;
 import dev.muster.error.MusterException;
 import java.util.Collection;
 import java.util.List;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Finds the canaries that keep a caller's configuration from loading. It needs a worker. */
@@ -22,7 +22,7 @@ record CanaryBlame(EffectiveConfigs configs, Recipient caller) {
    * @param named the items that the error names. If one is a canary, the others are not blamed
    */
   List<Rollout> find(Set<String> items, Collection<String> named) {
- List<Rollout> canaries = caller.canaries(items);
+    List<Rollout> canaries = caller.canaries(items);
     if (canaries.isEmpty() || failsWith(null)) {
       return List.of();
     }
@@ -33,7 +33,7 @@ record CanaryBlame(EffectiveConfigs configs, Recipient caller) {
   }
 
   private boolean failsWith(@Nullable Rollout canary) {
-    
+
     try {
       var viewer = new OneCanary(new SearchTrace(caller, item -> {}), canary);
       Layers layers = configs.layers(caller.state(), caller.query().client(), viewer);

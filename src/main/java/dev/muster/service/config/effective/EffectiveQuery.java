@@ -1,10 +1,7 @@
 package dev.muster.service.config.effective;
 
-import dev.muster.service.watch.Inputs;
-import java.util.function.Function;
-import java.util.Set;
-import dev.muster.config.effective.layer.EffectiveException;
 import dev.muster.config.effective.EffectiveConfigs;
+import dev.muster.config.effective.layer.EffectiveException;
 import dev.muster.config.effective.layer.Layers;
 import dev.muster.config.effective.merge.EffectiveConfig;
 import dev.muster.config.rollout.Rollout;
@@ -18,16 +15,18 @@ import dev.muster.service.config.ItemKey;
 import dev.muster.service.config.ItemWatches;
 import dev.muster.service.config.SecretAccess;
 import dev.muster.service.config.effective.EffectiveService.Resolved;
+import dev.muster.service.watch.Inputs;
 import dev.muster.service.watch.LateSubscription;
 import dev.muster.service.watch.Observation;
 import dev.muster.service.watch.StateQuery;
-import dev.muster.service.watch.Trigger;
 import dev.muster.service.watch.View;
 import dev.muster.service.watch.Views;
 import dev.muster.store.core.State;
 import java.util.Collection;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -61,7 +60,12 @@ final class EffectiveQuery<T> implements StateQuery<T> {
   /** The view of the caller's configuration, once an observation has found it current. */
   private @Nullable EffectiveView held;
 
-  EffectiveQuery(Shared node, Call call, EffectiveRead read, List<Long> knownVersions, Function<Resolved, T> render) {
+  EffectiveQuery(
+      Shared node,
+      Call call,
+      EffectiveRead read,
+      List<Long> knownVersions,
+      Function<Resolved, T> render) {
     this.render = render;
     this.node = node;
     this.call = call;
@@ -77,7 +81,7 @@ final class EffectiveQuery<T> implements StateQuery<T> {
 
   @Override
   public Inputs furtherInputs() {
- return Objects.requireNonNull(held).names;
+    return Objects.requireNonNull(held).names;
   }
 
   @Override
@@ -172,8 +176,7 @@ final class EffectiveQuery<T> implements StateQuery<T> {
     return new Key(query, acceptsCanaries, encoding.format());
   }
 
-  private Observation<T> search(
-      Recipient caller, Encoding encoding, MergeBudget.Share memory) {
+  private Observation<T> search(Recipient caller, Encoding encoding, MergeBudget.Share memory) {
     State state = caller.state();
     var search = new SearchTrace(caller, item -> memory.addItem(state, caller.namespace(), item));
     Layers layers;
@@ -257,7 +260,8 @@ final class EffectiveQuery<T> implements StateQuery<T> {
   /** Records an error that the caller gets after some items were read for it. */
   private MusterException failure(Recipient caller, Set<String> items, MusterException problem) {
     if (isTracked) {
-      boolean isDenied = problem.code() == ErrorCode.NOT_ALLOWED && caller.canaries(items).isEmpty();
+      boolean isDenied =
+          problem.code() == ErrorCode.NOT_ALLOWED && caller.canaries(items).isEmpty();
       node.tracker.refused(call, query.client(), isDenied);
     }
     reportFailingCanaries(

@@ -11,4 +11,8 @@ import java.util.function.Supplier;
  * @param encoding is asked for after the state has been read, and may throw
  */
 public record EffectiveRead(
-    AppQuery query, boolean asApplication, boolean withCanaries, Tracking tracking, Supplier<Encoding> encoding) {}
+    AppQuery query,
+    boolean asApplication,
+    boolean withCanaries,
+    Tracking tracking,
+    Supplier<Encoding> encoding) {}

@@ -1,10 +1,5 @@
 package dev.muster.service.config.effective;
 
-import dev.muster.service.watch.Read;
-import dev.muster.service.watch.Views;
-import dev.muster.service.watch.Watch;
-import java.time.Duration;
-import dev.muster.store.memory.Heap;
 import dev.muster.access.permission.Address;
 import dev.muster.config.WriteResult;
 import dev.muster.config.change.DirectChanges;
@@ -32,22 +27,24 @@ import dev.muster.service.Workers;
 import dev.muster.service.config.DeliveryTracker;
 import dev.muster.service.config.ItemKey;
 import dev.muster.service.config.ItemWatches;
-
 import dev.muster.service.config.SecretAccess;
-import dev.muster.service.config.Tracking;
 import dev.muster.service.config.WriteResults;
 import dev.muster.service.watch.BlockingQueries;
+import dev.muster.service.watch.Read;
 import dev.muster.service.watch.ReadOptions;
+import dev.muster.service.watch.Views;
+import dev.muster.service.watch.Watch;
 import dev.muster.service.watch.WatchPoint;
 import dev.muster.store.core.State;
+import dev.muster.store.memory.Heap;
 import dev.muster.store.namespace.NamespaceNodes;
 import io.smallrye.mutiny.Uni;
 import jakarta.inject.Singleton;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Merges the items that apply to an application. */
@@ -120,7 +117,8 @@ public class EffectiveService {
           NamespaceChecks.requireExists(state, client.namespace());
           var caller = Recipient.of(state, call, query, call.caller().recipient().isIdentified());
           return merges.run(memory -> {
-            var search = new SearchTrace(caller, item -> memory.addItem(state, client.namespace(), item));
+            var search =
+                new SearchTrace(caller, item -> memory.addItem(state, client.namespace(), item));
             Layers layers = query.requireNoWithheldSecrets(configs.layers(state, client, search));
             return new SpringEnvironment(layers.layers(), overrides).resolve(text);
           });
@@ -161,12 +159,13 @@ public class EffectiveService {
       boolean diff,
       ReadOptions options) {
     String namespace = query.client().namespace();
-    
+
     Function<State, Versioned<Previewed>> preview =
         state -> {
           State edited = apply(state, namespace, edits, appNamedLayers);
           Previewed previewed =
-              merges.run(memory -> merge(state, edited, query, viewer(call, edited, namespace, memory), diff));
+              merges.run(memory ->
+                  merge(state, edited, query, viewer(call, edited, namespace, memory), diff));
           return Versioned.at(state.revision(), previewed).largeIf(true);
         };
     return call.perform(Action.READ, Addresses.configs(namespace))

@@ -2,13 +2,13 @@ package dev.muster.service.config.effective;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.muster.access.permission.Address;
 import dev.muster.access.permission.Verb;
-import dev.muster.config.item.Configs;
 import dev.muster.config.application.process.Reading;
 import dev.muster.config.delivery.Watchlist;
 import dev.muster.config.effective.layer.Layers;
+import dev.muster.config.item.Configs;
 import dev.muster.service.Addresses;
-import dev.muster.access.permission.Address;
 import dev.muster.service.config.DeliveryTracker;
 import dev.muster.service.config.ItemWatches;
 import dev.muster.service.watch.View;

@@ -1,7 +1,7 @@
 package dev.muster.service.config.effective;
 
-import dev.muster.config.item.Configs;
 import dev.muster.config.effective.layer.ConfigSize;
+import dev.muster.config.item.Configs;
 import dev.muster.config.rollout.Rollout;
 import dev.muster.config.rollout.Rollouts;
 import dev.muster.service.Errors;
@@ -46,14 +46,17 @@ final class MergeBudget {
     this.freeKib = new Semaphore(totalKib, true);
   }
 
-  /** Runs a merge, possibly twice, on a thread that may block. Fails with 503 if it gets no turn. */
+  /**
+   * Runs a merge, possibly twice, on a thread that may block. Fails with 503 if it gets no turn.
+   */
   <T> T run(Function<Share, T> merge) {
     try (Share part = new Share()) {
       return merge.apply(part);
     } catch (NoRoom full) {
       try (Share whole = new Share()) {
         if (!whole.tryGrowTo(totalKib, patience)) {
-          throw Errors.unavailable("This node is merging too many large configurations. Try again.");
+          throw Errors.unavailable(
+              "This node is merging too many large configurations. Try again.");
         }
         return merge.apply(whole);
       }

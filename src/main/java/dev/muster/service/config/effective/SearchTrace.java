@@ -1,15 +1,15 @@
 package dev.muster.service.config.effective;
 
-import java.util.Map;
-import java.util.HashMap;
 import dev.muster.access.permission.Verb;
 import dev.muster.config.effective.layer.Viewer;
 import dev.muster.config.rollout.Rollout;
 import dev.muster.service.Addresses;
 import dev.muster.service.config.ItemKey;
 import dev.muster.service.config.SecretAccess;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -37,7 +37,10 @@ final class SearchTrace implements Viewer {
 
   @Override
   public boolean mayReveal(String item) {
-    return secrets.computeIfAbsent(item, first -> SecretAccess.tryReveal(recipient.call(), new ItemKey(recipient.namespace(), item)));
+    return secrets.computeIfAbsent(
+        item,
+        first ->
+            SecretAccess.tryReveal(recipient.call(), new ItemKey(recipient.namespace(), item)));
   }
 
   @Override

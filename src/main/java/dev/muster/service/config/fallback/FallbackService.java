@@ -1,8 +1,5 @@
 package dev.muster.service.config.fallback;
 
-import dev.muster.service.watch.Inputs;
-import dev.muster.service.watch.Trigger;
-import dev.muster.service.watch.LateSubscription;
 import dev.muster.access.permission.Verb;
 import dev.muster.config.delivery.Watchlist;
 import dev.muster.config.effective.layer.EffectiveLimits;
@@ -21,6 +18,8 @@ import dev.muster.service.config.ItemKey;
 import dev.muster.service.config.ItemWatches;
 import dev.muster.service.config.SecretAccess;
 import dev.muster.service.watch.BlockingQueries;
+import dev.muster.service.watch.Inputs;
+import dev.muster.service.watch.LateSubscription;
 import dev.muster.service.watch.Observation;
 import dev.muster.service.watch.ReadOptions;
 import dev.muster.service.watch.ReleasingFlatten;
@@ -46,7 +45,6 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /** Serves the first existing item among several candidates, for protocols such as Apollo. */
@@ -183,7 +181,7 @@ public class FallbackService {
 
     @Override
     public Inputs furtherInputs() {
- return Objects.requireNonNull(names);
+      return Objects.requireNonNull(names);
     }
 
     @Override
@@ -211,22 +209,22 @@ public class FallbackService {
       });
       names = itemWatches.items(namespace, searched.stream());
       if (changed.isEmpty() && !items.isEmpty()) {
- subscription.open(() -> subscribe(state, items));
- }
+        subscription.open(() -> subscribe(state, items));
+      }
       return Observation.of(changed.isEmpty() ? UNCHANGED : state.revision(), () -> changed)
           .withFingerprint(() -> fingerprint.toString().getBytes(StandardCharsets.UTF_8));
     }
 
     private Subscription subscribe(State state, Map<String, Node> items) {
-        SortedMap<Path, Long> revisions = new TreeMap<>();
-        // During a rollout, only the client's reads show which content it has.
-        items.forEach((name, item) ->
-            revisions.put(
-                Configs.path(namespace, name),
-                state.tree().find(Rollouts.path(namespace, name)) == null
-                    ? item.stat().modifiedRevision()
-                    : WatchTargets.UNKNOWN_REVISION));
-        return tracker.poll(call, "", tracker.share(Watchlist.of(revisions)));
+      SortedMap<Path, Long> revisions = new TreeMap<>();
+      // During a rollout, only the client's reads show which content it has.
+      items.forEach((name, item) ->
+          revisions.put(
+              Configs.path(namespace, name),
+              state.tree().find(Rollouts.path(namespace, name)) == null
+                  ? item.stat().modifiedRevision()
+                  : WatchTargets.UNKNOWN_REVISION));
+      return tracker.poll(call, "", tracker.share(Watchlist.of(revisions)));
     }
   }
 }

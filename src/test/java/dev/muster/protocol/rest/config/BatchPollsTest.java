@@ -1,7 +1,5 @@
 package dev.muster.protocol.rest.config;
 
-import java.util.stream.Stream;
-import dev.muster.config.ProcessNodes;
 import static dev.muster.protocol.rest.config.BatchPollRequests.awaitResponse;
 import static dev.muster.protocol.rest.config.BatchPollRequests.body;
 import static dev.muster.protocol.rest.config.BatchPollRequests.poll;
@@ -15,6 +13,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.muster.cluster.Await;
+import dev.muster.config.ProcessNodes;
 import dev.muster.config.item.Configs;
 import dev.muster.protocol.rest.Http;
 import dev.muster.protocol.rest.LongPollTestBase;
@@ -33,6 +32,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -42,9 +42,12 @@ import org.junit.jupiter.params.provider.ValueSource;
 class BatchPollsTest extends LongPollTestBase {
   @Test
   void aProcessThatStartsFromItsCacheIsRecordedInEachNamespace() {
-    List<String> namespaces = Stream.of(Http.createNamespace(), Http.createNamespace()).sorted().toList();
+    List<String> namespaces =
+        Stream.of(Http.createNamespace(), Http.createNamespace()).sorted().toList();
     String[] items =
-        namespaces.stream().map(each -> polledItem(each, "x", Http.put(each, "x", "1"))).toArray(String[]::new);
+        namespaces.stream()
+            .map(each -> polledItem(each, "x", Http.put(each, "x", "1")))
+            .toArray(String[]::new);
     String known = namespaces.getFirst();
     given().header("Muster-Client", "cached").get(Http.itemPath(known, "x")).then().statusCode(200);
     Await.until("it has one record", () -> ProcessNodes.isRunning(store.local(), known, "cached"));
@@ -57,7 +60,8 @@ class BatchPollsTest extends LongPollTestBase {
         .then()
         .statusCode(200);
 
-    Await.until("it has both", () -> ProcessNodes.isRunning(store.local(), namespaces.getLast(), "cached"));
+    Await.until(
+        "it has both", () -> ProcessNodes.isRunning(store.local(), namespaces.getLast(), "cached"));
   }
 
   @Test

@@ -139,7 +139,8 @@ class DirectRoutesTest {
   }
 
   private static String send(String method, String path, String header) throws IOException {
-    return send(method, path, header, method.equals("PUT") && path.contains("/configs/") ? "text" : "");
+    return send(
+        method, path, header, method.equals("PUT") && path.contains("/configs/") ? "text" : "");
   }
 
   /**

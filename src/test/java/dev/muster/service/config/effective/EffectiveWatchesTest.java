@@ -1,6 +1,5 @@
 package dev.muster.service.config.effective;
 
-import dev.muster.service.watch.View;
 import static dev.muster.service.config.effective.WatchFixture.NONE;
 import static dev.muster.service.config.effective.WatchFixture.NS;
 import static dev.muster.service.config.effective.WatchFixture.plan;
@@ -25,6 +24,7 @@ import dev.muster.error.ErrorCode;
 import dev.muster.service.config.ItemWatches;
 import dev.muster.service.config.effective.WatchFixture.Client;
 import dev.muster.service.config.effective.WatchFixture.Served;
+import dev.muster.service.watch.View;
 import dev.muster.store.replicated.LocalStore;
 import java.util.ArrayList;
 import java.util.List;
@@ -332,7 +332,7 @@ class EffectiveWatchesTest {
   void aSharedSecretServesNoCallerWithoutTheRight() {
     world.put("application.yml", "password: hunter2", true);
     Client client = world.new Client("c", "cart", true, world.startNode());
-    
+
     assertTrue(client.outcome().contains("hunter2"));
     assertNotNull(client.node.views().body(client.view));
 

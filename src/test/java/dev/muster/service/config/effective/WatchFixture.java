@@ -1,11 +1,8 @@
 package dev.muster.service.config.effective;
 
-import dev.muster.service.watch.View;
-import dev.muster.service.watch.Views;
-import dev.muster.service.watch.Trigger;
-import java.time.Duration;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+
 import dev.muster.access.identity.Identity;
 import dev.muster.access.permission.Grant;
 import dev.muster.access.permission.Verb;
@@ -42,13 +39,16 @@ import dev.muster.service.Caller;
 import dev.muster.service.Policy;
 import dev.muster.service.config.ItemWatches;
 import dev.muster.service.config.Tracking;
+import dev.muster.service.watch.Trigger;
+import dev.muster.service.watch.View;
+import dev.muster.service.watch.Views;
 import dev.muster.store.core.Bytes;
 import dev.muster.store.core.State;
 import dev.muster.store.replicated.LocalStore;
 import dev.muster.store.replicated.write.OptimisticWriter;
 import dev.muster.store.replicated.write.Precondition;
 import dev.muster.store.replicated.write.WriteQueues;
-import java.util.ArrayList;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -200,9 +200,15 @@ final class WatchFixture implements AutoCloseable {
       var encoding = new Encoding("", merged -> Served.of(merged).encode());
       var read =
           new EffectiveRead(
-              new AppQuery(spec, false, false), false, true, new Tracking("", false), () -> encoding);
+              new AppQuery(spec, false, false),
+              false,
+              true,
+              new Tracking("", false),
+              () -> encoding);
       List<Long> known = held == null ? List.of() : List.of(held.etag);
-      poll = new EffectiveQuery<>(node, call, read, known, sent -> Served.decode(sent.configuration()));
+      poll =
+          new EffectiveQuery<>(
+              node, call, read, known, sent -> Served.decode(sent.configuration()));
       evaluate();
     }
 
@@ -233,12 +239,12 @@ final class WatchFixture implements AutoCloseable {
         pendingEtag = found.version();
         if (found.isUnchanged()) {
           view = found.view();
- var next = new Trigger();
- poll.furtherInputs().watch(store, next, state.revision());
- trigger = next;
+          var next = new Trigger();
+          poll.furtherInputs().watch(store, next, state.revision());
+          trigger = next;
         } else {
           held = found.value().get();
- assertEquals(found.version(), held.etag, "the body has its ETag");
+          assertEquals(found.version(), held.etag, "the body has its ETag");
           deliveries++;
           poll();
         }

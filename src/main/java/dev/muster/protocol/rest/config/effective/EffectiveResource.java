@@ -1,18 +1,14 @@
 package dev.muster.protocol.rest.config.effective;
 
-import dev.muster.service.watch.Read;
-import dev.muster.service.config.effective.Encoding;
-import dev.muster.service.config.effective.EffectiveRead;
-import dev.muster.config.effective.layer.ClientSpec;
 import static dev.muster.protocol.rest.binding.CurrentRequest.call;
 
+import dev.muster.config.effective.layer.ClientSpec;
 import dev.muster.config.effective.merge.EffectiveConfig;
 import dev.muster.error.MusterException;
 import dev.muster.format.edit.PropertyForm;
 import dev.muster.format.json.Json;
 import dev.muster.protocol.http.Headers;
 import dev.muster.protocol.http.HttpResult;
-import dev.muster.service.watch.Views;
 import dev.muster.protocol.rest.binding.Accepts;
 import dev.muster.protocol.rest.binding.ApiHeader;
 import dev.muster.protocol.rest.binding.CountsHeader;
@@ -25,17 +21,18 @@ import dev.muster.protocol.rest.binding.Watchable;
 import dev.muster.protocol.rest.config.ConfigHttp;
 import dev.muster.protocol.rest.openapi.Statuses;
 import dev.muster.service.Action;
-import dev.muster.service.Call;
 import dev.muster.service.RequestLimits;
 import dev.muster.service.Versioned;
 import dev.muster.service.Workers;
 import dev.muster.service.config.effective.AppQuery;
 import dev.muster.service.config.effective.ConfigServerSettings;
 import dev.muster.service.config.effective.Configuration;
+import dev.muster.service.config.effective.EffectiveRead;
 import dev.muster.service.config.effective.EffectiveService;
 import dev.muster.service.config.effective.EffectiveService.Resolved;
+import dev.muster.service.config.effective.Encoding;
 import dev.muster.service.config.effective.SpringConfiguration;
-import dev.muster.service.watch.ReadOptions;
+import dev.muster.service.watch.Read;
 import dev.muster.store.core.Bytes;
 import io.smallrye.mutiny.Uni;
 import jakarta.ws.rs.BeanParam;
@@ -66,19 +63,14 @@ public class EffectiveResource {
   private static final String WARNING = "Muster-Warning";
 
   private final EffectiveService configs;
-  
-  
+
   private final CountsHeader counts;
   private final ConfigServerSettings spring;
 
-  EffectiveResource(
-      EffectiveService configs,
-      
-      CountsHeader counts,
-      ConfigServerSettings spring) {
-    
+  EffectiveResource(EffectiveService configs, CountsHeader counts, ConfigServerSettings spring) {
+
     this.configs = configs;
-    
+
     this.counts = counts;
     this.spring = spring;
   }
@@ -134,7 +126,6 @@ public class EffectiveResource {
         @Content(mediaType = "application/yaml", schema = @Schema(type = SchemaType.STRING))
       })
   @Statuses(422)
-  
   public Uni<HttpResult> get(
       @BeanParam EffectiveParams params,
       @Parameter(description = "`false` returns published content only, even to a canary client")
