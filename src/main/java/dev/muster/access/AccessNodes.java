@@ -28,7 +28,10 @@ public final class AccessNodes {
   /** Returns the names of the roles that are assigned to a token's or user's node. */
   public static List<String> roles(Node node) {
     String roles = node.attributes().getOrDefault(ROLES, "");
-    return roles.isEmpty() ? List.of() : List.of(roles.split(",", -1));
+    if (roles.isEmpty()) {
+      return List.of();
+    }
+    return roles.indexOf(',') < 0 ? List.of(roles) : List.of(roles.split(",", -1));
   }
 
   /**

@@ -18,7 +18,7 @@ public final class Addresses {
   }
 
   public static Address configs(String namespace) {
-    return namespace(namespace, TreeAddresses.CONFIGS);
+    return new Address(List.of(TreeAddresses.NAMESPACES, namespace, TreeAddresses.CONFIGS));
   }
 
   public static Address item(String namespace, String name) {
@@ -42,7 +42,7 @@ public final class Addresses {
   }
 
   public static Address service(String namespace, String service) {
-    return namespace(namespace, TreeAddresses.SERVICES, service);
+    return new Address(List.of(TreeAddresses.NAMESPACES, namespace, TreeAddresses.SERVICES, service));
   }
 
   public static @Nullable String namespaceOf(Address address) {

@@ -38,6 +38,9 @@ public final class TreeAddresses {
 
   /** Returns the address of an item. Does not validate the names. */
   public static Address ofItem(String namespace, String item) {
+    if (item.indexOf('/') < 0) {
+      return new Address(List.of(NAMESPACES, namespace, CONFIGS, item));
+    }
     List<String> address = new ArrayList<>(List.of(NAMESPACES, namespace, CONFIGS));
     Collections.addAll(address, item.split("/", -1));
     return new Address(address);

@@ -3,7 +3,6 @@ package dev.muster.access.token;
 import dev.muster.access.role.Role;
 import dev.muster.store.hash.Sha256;
 import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
 import java.security.SecureRandom;
 import java.util.HexFormat;
 import org.jspecify.annotations.Nullable;
@@ -47,8 +46,16 @@ public record BearerSecret(String prefix, String name, String random) {
 
   /** Compares with a stored digest in constant time. */
   boolean matches(String digest) {
-    return MessageDigest.isEqual(
-        digest().getBytes(StandardCharsets.UTF_8), digest.getBytes(StandardCharsets.UTF_8));
+    byte[] actual = Sha256.of(random.getBytes(StandardCharsets.UTF_8));
+    if (digest.length() != 2 * actual.length) {
+      return false;
+    }
+    int difference = 0;
+    for (int i = 0; i < actual.length; i++) {
+      difference |= digest.charAt(2 * i) ^ HEX.toHighHexDigit(actual[i]);
+      difference |= digest.charAt(2 * i + 1) ^ HEX.toLowHexDigit(actual[i]);
+    }
+    return difference == 0;
   }
 
   /** Returns the complete secret, as clients send it. */

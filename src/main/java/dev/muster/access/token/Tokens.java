@@ -86,7 +86,7 @@ public final class Tokens {
     if (node == null || !secret.matches(node.attributes().getOrDefault(DIGEST, ""))) {
       throw invalid();
     }
-    return checkAndRecordUse(secret.name(), node);
+    return checkAndRecordUse(path, node);
   }
 
   /**
@@ -94,23 +94,24 @@ public final class Tokens {
    * way. Fails if the token does not exist or has expired.
    */
   public Token authenticateByName(String name) {
-    Node node = store.local().tree().find(PATH.child(name));
+    Path path = PATH.child(name);
+    Node node = store.local().tree().find(path);
     if (node == null) {
       throw new MusterException(
           ErrorCode.INVALID_TOKEN,
           "These credentials need the token '" + name + "', which does not exist.");
     }
-    return checkAndRecordUse(name, node);
+    return checkAndRecordUse(path, node);
   }
 
-  private Token checkAndRecordUse(String name, Node node) {
-    Token token = Token.of(name, node);
+  private Token checkAndRecordUse(Path path, Node node) {
+    Token token = Token.of(path.name(), node);
     long now = clock.millis();
     if (token.isExpired(now)) {
       throw new MusterException(
           ErrorCode.INVALID_TOKEN, "The token '" + token.name() + "' has expired.");
     }
-    lastUse.record(PATH.trustedChild(name), node, now);
+    lastUse.record(path, node, now);
     return token;
   }
 

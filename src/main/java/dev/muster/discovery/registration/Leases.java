@@ -56,21 +56,28 @@ public final class Leases {
   /** Renews a lease, and records the health that the instance reports, if any. */
   public CompletableFuture<Heartbeat> renew(
       InstanceKey key, Requester requester, @Nullable HealthReport health) {
+    if (health == null) {
+      return renewLease(key, requester).thenApply(lease -> heartbeat(lease, 0));
+    }
     return DiscoveryErrors.retryLoop(key)
-        .run(() ->
-            registry.renew(key, requester).thenCompose(lease -> report(lease, requester, health)));
+        .run(() -> renewLease(key, requester).thenCompose(lease -> report(lease, health)));
+  }
+
+  private CompletableFuture<Renewed> renewLease(InstanceKey key, Requester requester) {
+    return registry
+        .renew(key, requester)
+        .thenApply(lease -> {
+          if (lease.isDisplaced()) {
+            displaced.record(key, lease.instance(), requester, lease.session().ttlMillis());
+          }
+          return lease;
+        });
   }
 
   /** Retries if the instance was replaced or removed between the renewal and the report. */
-  private CompletableFuture<Attempt<Heartbeat>> report(
-      Renewed lease, Requester requester, @Nullable HealthReport health) {
-    Node instance = lease.instance();
-    long created = instance.stat().createdRevision();
-
-    if (lease.isDisplaced()) {
-      displaced.record(lease.key(), instance, requester, lease.session().ttlMillis());
-    }
-    return health == null || lease.isDisplaced()
+  private CompletableFuture<Attempt<Heartbeat>> report(Renewed lease, HealthReport health) {
+    long created = lease.instance().stat().createdRevision();
+    return lease.isDisplaced()
         ? CompletableFuture.completedFuture(Attempt.done(heartbeat(lease, 0)))
         : reports
             .record(lease.key(), health, revision -> revision == created)

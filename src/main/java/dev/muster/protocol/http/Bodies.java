@@ -12,6 +12,7 @@ import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.http.HttpVersion;
 import io.vertx.core.impl.ContextInternal;
 import io.vertx.ext.web.RoutingContext;
+import java.util.Arrays;
 import java.util.Locale;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
@@ -44,24 +45,47 @@ public final class Bodies {
     checkDeclaredLength(request, bytesMax);
     return Uni.createFrom()
         .emitter(emitter -> {
-          Buffer body = Buffer.buffer();
-          BodyBudget budget = new BodyBudget();
-          Predicate<Buffer> keep =
-              part -> {
-                boolean fits = budget.reserve(context, body.length() + (long) part.length());
-                if (fits) {
-                  body.appendBuffer(part);
-                }
-                return fits;
-              };
+          var body = new Collected(context);
           read(
               context,
               bytesMax,
               timeoutMillis,
-              keep,
-              () -> emitter.complete(body.getBytes()),
+              body::add,
+              () -> emitter.complete(body.bytes()),
               emitter::fail);
         });
+  }
+
+  /** The parts of a body. The usual body has only one, which is copied only once. */
+  private static final class Collected {
+    private static final int GROWTH_BYTES_MAX = 4 << 20;
+
+    private final RoutingContext context;
+    private final BodyBudget budget = new BodyBudget();
+    private byte[] bytes = {};
+    private int length;
+
+    Collected(RoutingContext context) {
+      this.context = context;
+    }
+
+    /** Appends a part, or returns false if the budget has no room for it. */
+    boolean add(Buffer part) {
+      int needed = length + part.length();
+      if (!budget.reserve(context, needed)) {
+        return false;
+      }
+      if (needed > bytes.length) {
+        bytes = Arrays.copyOf(bytes, needed + Math.min(length, GROWTH_BYTES_MAX));
+      }
+      part.getBytes(bytes, length);
+      length = needed;
+      return true;
+    }
+
+    byte[] bytes() {
+      return length == bytes.length ? bytes : Arrays.copyOf(bytes, length);
+    }
   }
 
   /**

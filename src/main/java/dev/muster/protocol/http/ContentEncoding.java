@@ -44,10 +44,14 @@ public final class ContentEncoding {
   /** Returns whether the client accepts gzip and does not prefer uncompressed responses. */
   public static boolean acceptsGzip(HttpServerRequest request) {
     List<String> headers = request.headers().getAll(HttpHeaderNames.ACCEPT_ENCODING);
-    return !headers.isEmpty() && acceptsGzip(String.join(",", headers));
+    return !headers.isEmpty()
+        && acceptsGzip(headers.size() == 1 ? headers.getFirst() : String.join(",", headers));
   }
 
   static boolean acceptsGzip(String header) {
+    if (header.equals(GZIP)) {
+      return true;
+    }
     double gzip = -1;
     double identity = -1;
     double wildcard = -1;

@@ -1,8 +1,10 @@
 package dev.muster.protocol.http;
 
 import dev.muster.access.AccessLimits;
+import io.netty.handler.codec.http.HttpHeaderNames;
 import io.vertx.core.http.Cookie;
 import io.vertx.core.http.CookieSameSite;
+import io.vertx.core.http.HttpServerRequest;
 import io.vertx.ext.web.RoutingContext;
 import org.jspecify.annotations.Nullable;
 
@@ -39,7 +41,9 @@ public final class Cookies {
   }
 
   static @Nullable String value(RoutingContext context, String name) {
-    Cookie cookie = context.request().getCookie(name);
+    HttpServerRequest request = context.request();
+    // Vert.x would create a cookie jar, also for a request without cookies.
+    Cookie cookie = request.headers().contains(HttpHeaderNames.COOKIE) ? request.getCookie(name) : null;
     return cookie == null ? null : cookie.getValue();
   }
 

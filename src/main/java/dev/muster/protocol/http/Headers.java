@@ -11,7 +11,6 @@ import io.vertx.ext.web.RoutingContext;
 import jakarta.ws.rs.core.MediaType;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import org.jboss.resteasy.reactive.common.util.MediaTypeHelper;
 import org.jspecify.annotations.Nullable;
 
@@ -20,6 +19,7 @@ public final class Headers {
   private static final String WANTS_EVENTS = Headers.class.getName() + ".wantsEvents";
   private static final String WAIT_LIMIT = Headers.class.getName() + ".waitLimit";
 
+  private static final String WAIT = "wait";
   private static final String EVENTS = "text/event-stream";
   private static final AsciiString PREFER = AsciiString.cached("Prefer");
 
@@ -91,37 +91,50 @@ public final class Headers {
 
   /** Returns whether the request has {@code Prefer: return=minimal}. */
   public static boolean prefersMinimal(RoutingContext context) {
-    return preferences(context).contains("return=minimal");
-  }
-
-  private static String preferences(RoutingContext context) {
-    List<String> values = context.request().headers().getAll(PREFER);
-    return values.size() == 1 ? values.get(0) : String.join(",", values);
+    for (String preferences : context.request().headers().getAll(PREFER)) {
+      if (preferences.contains("return=minimal")) {
+        return true;
+      }
+    }
+    return false;
   }
 
   private static long requestedSeconds(RoutingContext context) {
-    String prefer = preferences(context);
-    if (prefer.isEmpty()) {
-      return 0;
-    }
-    // Splitting at one character needs no regular expression.
-    for (String preference : prefer.replace(';', ',').split(",", -1)) {
-      String[] parts = preference.trim().toLowerCase(Locale.ROOT).split("=", 2);
-      if (parts[0].trim().equals("wait")) {
-        long seconds =
-            parts.length == 2 ? Numbers.parseNonNegative(parts[1].trim().replace("\"", "")) : -1;
-        if (seconds < 0) {
-          throw new MusterException(
-                  ErrorCode.INVALID_HEADER,
-                  "'Prefer: wait=' must be a whole number of seconds, at most "
-                      + RequestLimits.WAIT_SECONDS_MAX
-                      + ".")
-              .with("header", "Prefer");
+    return requestedSeconds(context.request().headers().getAll(PREFER));
+  }
+
+  /** Returns the first wait in the values of Prefer, or 0. RFC 7240 allows ignoring the rest. */
+  static long requestedSeconds(List<String> values) {
+    for (String value : values) {
+      for (int start = 0; start < value.length(); ) {
+        int end = start;
+        while (end < value.length() && value.charAt(end) != ',' && value.charAt(end) != ';') {
+          end++;
         }
-        return seconds;
+        String preference = value.substring(start, end).trim();
+        if (preference.regionMatches(true, 0, WAIT, 0, WAIT.length())) {
+          String rest = preference.substring(WAIT.length()).trim();
+          if (rest.isEmpty() || rest.startsWith("=")) {
+            return parseSeconds(rest.isEmpty() ? "" : rest.substring(1));
+          }
+        }
+        start = end + 1;
       }
     }
-    return 0; // RFC 7240 allows ignoring other preferences.
+    return 0;
+  }
+
+  private static long parseSeconds(String text) {
+    long seconds = Numbers.parseNonNegative(text.trim().replace("\"", ""));
+    if (seconds < 0) {
+      throw new MusterException(
+              ErrorCode.INVALID_HEADER,
+              "'Prefer: wait=' must be a whole number of seconds, at most "
+                  + RequestLimits.WAIT_SECONDS_MAX
+                  + ".")
+          .with("header", "Prefer");
+    }
+    return seconds;
   }
 
   /**
@@ -132,7 +145,7 @@ public final class Headers {
    */
   static void checkAccept(HttpServerRequest request) {
     for (String accept : request.headers().getAll(HttpHeaderNames.ACCEPT)) {
-      if (accept.equals("*/*")) {
+      if (accept.equals("*/*") || accept.equals(HttpResult.JSON)) {
         continue;
       }
       try {

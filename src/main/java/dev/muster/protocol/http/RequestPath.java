@@ -25,8 +25,10 @@ public record RequestPath(List<String> segments) {
 
   private static final String KEY = RequestPath.class.getName();
 
-  /** The segments that start most paths. Sharing them saves memory in every waiting request. */
-  private static final List<String> COMMON_START = List.of("api", "v1", "namespaces");
+  /** The fixed segments of a fleet's paths. Sharing them saves memory in every request. */
+  private static final String[] COMMON = {
+    "api", "v1", "poll", "namespaces", "services", "instances", "lease", "reports", "effective"
+  };
 
   /** Returns the path attached to the request, or else parses it. */
   public static RequestPath of(RoutingContext context) {
@@ -51,11 +53,7 @@ public record RequestPath(List<String> segments) {
       if (end < 0) {
         end = raw.length();
       }
-      String common =
-          segments.size() < COMMON_START.size() ? COMMON_START.get(segments.size()) : null;
-      boolean isCommon =
-          common != null && common.length() == end - start && raw.startsWith(common, start);
-      segments.add(isCommon ? common : segment(raw, start, end));
+      segments.add(segment(raw, start, end));
       start = end + 1;
     }
     return new RequestPath(Collections.unmodifiableList(segments));
@@ -66,6 +64,11 @@ public record RequestPath(List<String> segments) {
       throw new MusterException(
           ErrorCode.EMPTY_SEGMENT,
           "the path has an empty segment: remove the double or trailing slash");
+    }
+    for (String common : COMMON) {
+      if (common.length() == end - start && raw.startsWith(common, start)) {
+        return common;
+      }
     }
     boolean plain = true;
     for (int i = start; i < end; i++) {

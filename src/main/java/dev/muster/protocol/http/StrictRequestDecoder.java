@@ -14,11 +14,14 @@ import io.netty.handler.codec.http.HttpVersion;
 import io.netty.handler.codec.http.LastHttpContent;
 import io.netty.handler.codec.http.TooLongHttpHeaderException;
 import io.netty.handler.codec.http.TooLongHttpLineException;
+import io.netty.util.AsciiString;
 import io.vertx.core.http.HttpServerOptions;
 import io.vertx.core.http.impl.VertxHttpRequestDecoder;
 import io.vertx.core.http.impl.headers.HeadersMultiMap;
+import java.util.Arrays;
 import java.util.List;
 import java.util.UUID;
+import java.util.stream.Stream;
 
 /**
  * Decodes HTTP/1 requests. Vert.x would reject a malformed one with a bare status before any
@@ -35,6 +38,26 @@ final class StrictRequestDecoder extends VertxHttpRequestDecoder {
    * process, so clients cannot forge it.
    */
   static final String ERROR_CODE_HEADER = "Muster-Unreadable-" + UUID.randomUUID();
+
+  /** The headers that a fleet sends with most requests. Those requests share the names. */
+  private static final AsciiString[] COMMON_NAMES =
+      Stream.of(
+              "Authorization",
+              "User-Agent",
+              "Accept-Encoding",
+              "If-None-Match",
+              "Prefer",
+              ClusterHeaders.CLUSTER,
+              ClientHeaders.NAME,
+              ClientHeaders.LABELS,
+              Headers.MIN_REVISION,
+              "Muster-Lease-Session",
+              "Muster-Requests",
+              "Muster-Sources",
+              "Muster-Applied",
+              "X-Consul-Token")
+          .map(AsciiString::cached)
+          .toArray(AsciiString[]::new);
 
   private final RequestAdmission admission;
 
@@ -71,12 +94,23 @@ final class StrictRequestDecoder extends VertxHttpRequestDecoder {
     }
   }
 
+  @Override
+  protected AsciiString splitHeaderName(byte[] line, int start, int length) {
+    for (AsciiString name : COMMON_NAMES) {
+      if (name.length() == length
+          && Arrays.equals(name.array(), 0, length, line, start, start + length)) {
+        return name;
+      }
+    }
+    return super.splitHeaderName(line, start, length);
+  }
+
   /** Validates the headers. Netty calls this just before it chooses how to read the body. */
   @Override
   protected boolean isContentAlwaysEmpty(HttpMessage message) {
     HttpHeaders headers = message.headers();
-    List<String> codings = headers.getAll(HttpHeaderNames.TRANSFER_ENCODING);
-    if (!codings.isEmpty()) {
+    if (headers.contains(HttpHeaderNames.TRANSFER_ENCODING)) {
+      List<String> codings = headers.getAll(HttpHeaderNames.TRANSFER_ENCODING);
       boolean plainChunks =
           codings.size() == 1
               && codings.get(0).equalsIgnoreCase(HttpHeaderValues.CHUNKED.toString())

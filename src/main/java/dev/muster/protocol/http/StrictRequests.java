@@ -3,6 +3,7 @@ package dev.muster.protocol.http;
 import dev.muster.store.memory.ClientMemory;
 import dev.muster.store.memory.Heap;
 import io.netty.bootstrap.ChannelInitializerExtension;
+import io.netty.buffer.PooledByteBufAllocator;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandler;
 import io.netty.channel.ChannelHandlerContext;
@@ -12,6 +13,7 @@ import io.netty.channel.ChannelPipeline;
 import io.netty.channel.ServerChannel;
 import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.handler.codec.http.HttpRequest;
+import io.netty.handler.ssl.ReferenceCountedOpenSslEngine;
 import io.netty.handler.ssl.SslHandler;
 import io.quarkus.vertx.http.HttpServerOptionsCustomizer;
 import io.vertx.core.http.HttpServerOptions;
@@ -81,9 +83,21 @@ public final class StrictRequests extends ChannelInitializerExtension {
             new ChannelInitializer<>() {
               @Override
               protected void initChannel(Channel channel) {
+                usePooledBuffers(channel);
                 channel.pipeline().addLast(new DecoderInstaller());
               }
             });
+  }
+
+  /**
+   * Vert.x gives every TLS connection new heap buffers, as the JDK's engine prefers. BoringSSL
+   * would copy each of them to direct memory.
+   */
+  private static void usePooledBuffers(Channel connection) {
+    SslHandler tls = connection.pipeline().get(SslHandler.class);
+    if (tls != null && tls.engine() instanceof ReferenceCountedOpenSslEngine) {
+      connection.config().setAllocator(PooledByteBufAllocator.DEFAULT);
+    }
   }
 
   /**

@@ -1,11 +1,11 @@
 package dev.muster.store.session;
 
+import java.util.HexFormat;
 import java.util.OptionalLong;
-import java.util.regex.Pattern;
 
 /** Formats and parses session ids as hexadecimal, because JSON numbers cannot hold 63 bits. */
 public final class SessionId {
-  private static final Pattern FORMAT = Pattern.compile("[0-9a-f]{1,16}");
+  private static final int DIGITS_MAX = 16;
 
   private SessionId() {}
 
@@ -15,7 +15,11 @@ public final class SessionId {
 
   /** Parses an id; empty if it is malformed. */
   public static OptionalLong parse(String text) {
-    long id = FORMAT.matcher(text).matches() ? Long.parseUnsignedLong(text, 16) : 0;
+    boolean isValid = text.length() <= DIGITS_MAX;
+    for (int i = 0; isValid && i < text.length(); i++) {
+      isValid = "0123456789abcdef".indexOf(text.charAt(i)) >= 0;
+    }
+    long id = isValid ? HexFormat.fromHexDigitsToLong(text) : 0;
     return id > 0 ? OptionalLong.of(id) : OptionalLong.empty();
   }
 }

@@ -63,7 +63,7 @@ final class PackedRows {
 
   private void put(long lowByte) {
     if (length == bytes.length) {
-      bytes = Arrays.copyOf(bytes, length + GROWTH_BYTES);
+      bytes = Arrays.copyOf(bytes, length + Math.max(GROWTH_BYTES, length / 8));
     }
     bytes[length++] = (byte) lowByte;
   }

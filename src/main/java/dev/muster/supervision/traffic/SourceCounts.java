@@ -65,7 +65,7 @@ public record SourceCounts(Map<Source, Count> bySource, LogLevels levels, @Nulla
 
   /** Returns the events since earlier cumulative counts, or null if a number has decreased. */
   @Nullable SourceCounts since(SourceCounts earlier) {
-    Map<Source, Count> added = new HashMap<>();
+    Map<Source, Count> added = HashMap.newHashMap(bySource.size());
     for (var each : bySource.entrySet()) {
       Count before = earlier.of(each.getKey());
       long failures = each.getValue().failures - before.failures;

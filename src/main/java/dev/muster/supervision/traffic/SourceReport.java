@@ -140,7 +140,7 @@ public final class SourceReport {
     // By the entry "topic:*", a process says that it can look for topics.
     Long unlisted = index == snapshots - 1 ? partitions.remove(Source.REST) : null;
     return new SourceCounts(
-        Map.copyOf(counts),
+        counts,
         off.isEmpty() ? LogLevels.ALL_ON : new LogLevels(Map.copyOf(off)),
         unlisted == null ? null : new Topics(Map.copyOf(partitions), unlisted == 0));
   }

@@ -70,27 +70,38 @@ public class JsonBodyReader implements ServerMessageBodyReader<Record> {
 
   /** Fails with {@link ErrorCode#MISSING_FIELD} if a decoded value lacks a required field. */
   public static void requireFields(@Nullable Object value, String path) {
+    String missing = findMissing(value);
+    if (missing != null) {
+      String field = path.isEmpty() && missing.startsWith(".") ? missing.substring(1) : path + missing;
+      throw new MusterException(ErrorCode.MISSING_FIELD, "The field '" + field + "' is required.")
+          .with("field", field);
+    }
+  }
+
+  /** Returns the way to the first missing field, such as {@code .items[2].name}, or null. */
+  private static @Nullable String findMissing(@Nullable Object value) {
     if (value instanceof List<?> list) {
       for (int i = 0; i < list.size(); i++) {
-        requireFields(list.get(i), path + "[" + i + "]");
+        String missing = findMissing(list.get(i));
+        if (missing != null) {
+          return "[" + i + "]" + missing;
+        }
       }
     } else if (value instanceof Record) {
       for (Component component : COMPONENTS.get(value.getClass())) {
-        String field = path.isEmpty() ? component.name : path + "." + component.name;
         Object member;
         try {
           member = component.accessor.invoke(value);
         } catch (ReflectiveOperationException e) {
-          throw new LinkageError(field, e);
+          throw new LinkageError(component.name, e);
         }
-        if (member == null && component.required) {
-          throw new MusterException(
-                  ErrorCode.MISSING_FIELD, "The field '" + field + "' is required.")
-              .with("field", field);
+        String missing = member == null && component.required ? "" : findMissing(member);
+        if (missing != null) {
+          return "." + component.name + missing;
         }
-        requireFields(member, field);
       }
     }
+    return null;
   }
 
   @Override

@@ -45,7 +45,11 @@ public class ProcessOwnership implements WatcherNames {
     State state = store.local();
     List<Node> nodes = ProcessNodes.of(state, namespace, client);
     // Every poll passes here, so the usual case needs no further lookup.
-    if (nodes.stream().allMatch(node -> isSameCredential(call, identity(node).credential()))) {
+    boolean isOwn = true;
+    for (Node node : nodes) {
+      isOwn &= isSameCredential(call, identity(node).credential());
+    }
+    if (isOwn) {
       return true;
     }
     Identity owner = owner(state, nodes);

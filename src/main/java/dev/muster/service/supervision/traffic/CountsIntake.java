@@ -1,12 +1,14 @@
 package dev.muster.service.supervision.traffic;
 
 import dev.muster.access.permission.Verb;
+import dev.muster.config.ProcessNodes;
 import dev.muster.config.application.process.ProcessRecord;
 import dev.muster.config.application.process.ProcessRecord.Identity;
 import dev.muster.discovery.instance.InstanceKey;
 import dev.muster.service.Addresses;
 import dev.muster.service.Call;
 import dev.muster.service.config.denial.ProcessOwnership;
+import dev.muster.store.core.Node;
 import dev.muster.store.core.State;
 import dev.muster.store.replicated.ReplicatedStore;
 import dev.muster.supervision.traffic.Arrival;
@@ -46,19 +48,18 @@ public class CountsIntake {
       Call call, String client, RequestReport report, @Nullable InstanceKey renewed) {
     State state = store.local();
     String namespace = report.namespace();
-    List<ProcessRecord> records =
-        ProcessRecord.nodesOf(state, namespace, client)
-            .limit(RECORDS_MAX)
-            .map(ProcessRecord::of)
-            .toList();
+    List<Node> nodes = ProcessNodes.of(state, namespace, client);
+    boolean namesApplication = false;
     boolean isAccepted = false;
     boolean isWatched = false;
-    for (ProcessRecord record : records) {
+    for (int i = 0; i < Math.min(nodes.size(), RECORDS_MAX); i++) {
+      ProcessRecord record = ProcessRecord.of(nodes.get(i));
       Identity process = record.identity();
       String application = process.application();
+      namesApplication |= !application.isEmpty();
       // A process that reads only single items belongs to the service that it registers.
       if (application.isEmpty()
-          && records.size() == 1
+          && nodes.size() == 1
           && renewed != null
           && renewed.namespace().equals(namespace)) {
         application = renewed.service();
@@ -75,7 +76,7 @@ public class CountsIntake {
     }
     // A stranger gets the same response whether or not the client exists.
     if (!isAccepted
-        && (records.stream().anyMatch(each -> !each.identity().application().isEmpty())
+        && (namesApplication
             || !mayRead(call, namespace)
             || !ownership.speaksFor(call, namespace, client))) {
       throw new IgnoredCountsException(
