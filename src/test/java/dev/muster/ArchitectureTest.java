@@ -113,7 +113,7 @@ class ArchitectureTest {
       audit store.core store.hash store.leader store.replicated
       subscription access.permission store.core store.hash store.memory store.replicated
       access certificate audit store.core store.hash store.memory store.namespace store.replicated
-      config certificate access audit format outbox store.core store.hash store.leader store.memory store.namespace \
+      config certificate access audit format outbox subscription store.core store.hash store.leader store.memory store.namespace \
       store.replicated store.watch
       supervision audit config format outbox store.core store.leader store.memory store.namespace \
       store.replicated

@@ -1,5 +1,6 @@
 package dev.muster.access;
 
+import dev.muster.store.core.State;
 import dev.muster.store.core.Node;
 import dev.muster.store.core.Path;
 import java.util.List;
@@ -61,5 +62,11 @@ public final class AccessNodes {
 
   private static PSortedMap<String, String> accessAttributes(Node node) {
     return node.attributes().minus(LAST_USED).minus(LAST_SIGN_IN).minus(DEVICES);
+  }
+
+  /** Returns the revision of the last change to any access data, or 0 if there is none. */
+  public static long revision(State state) {
+    Node all = state.tree().find(PATH);
+    return all == null ? 0 : all.stat().subtreeRevision();
   }
 }

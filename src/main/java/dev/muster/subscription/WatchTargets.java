@@ -49,7 +49,9 @@ public interface WatchTargets {
 
   /** Reads the namespace from an item's or a service's path, or from a prefix of one. */
   static String namespaceOf(String target) {
-    return target.split("/", 4)[2];
+    int start = target.indexOf('/', 1) + 1;
+    int end = target.indexOf('/', start);
+    return target.substring(start, end < 0 ? target.length() : end);
   }
 
   default boolean isBatch() {

@@ -1,5 +1,7 @@
 package dev.muster.config.delivery;
 
+import dev.muster.subscription.WatchTargets;
+import dev.muster.store.namespace.NamespaceNodes;
 import dev.muster.config.item.Configs;
 import dev.muster.config.rollout.Audience.Recipient;
 import dev.muster.config.rollout.Rollouts;
@@ -19,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  * because thousands of polls hold one: a sorted array of paths and an array of revisions, both of
  * which can be shared.
  */
-public final class Watchlist {
+public final class Watchlist implements WatchTargets {
   public static final int ITEMS_MAX = 3_000;
 
   /** The revision of an item that does not exist, or that the client does not have. */
@@ -30,12 +32,16 @@ public final class Watchlist {
 
   private final String[] paths;
   private final long[] revisions;
+  /** Whether both arrays came from earlier watchlists, and so cost no extra memory. */
   private final boolean isShared;
+
+  private final List<String> namespaces;
 
   private Watchlist(String[] paths, long[] revisions, boolean isShared) {
     this.paths = paths;
     this.revisions = revisions;
     this.isShared = isShared;
+ this.namespaces = WatchTargets.super.namespaces();
   }
 
   /** An item that differs from the client's version. Its node is null if it does not exist. */
@@ -67,41 +73,46 @@ public final class Watchlist {
     return new Watchlist(paths, revisions, true);
   }
 
-  /** Returns whether both arrays came from earlier watchlists, and so cost no extra memory. */
-  public boolean isShared() {
-    return isShared;
+  @Override
+  public int unsharedPathCount() {
+    return isShared ? 0 : paths.length;
   }
 
+  @Override
   public int size() {
     return paths.length;
   }
 
-  /** Returns an item's path, in sorted order. */
+  @Override
   public String path(int index) {
     return paths[index];
   }
 
-  /** Returns the client's revision of an item. */
+  @Override
   public long revision(int index) {
     return revisions[index];
   }
 
-  /** Returns an item's index, or a negative value as in a binary search. */
+  @Override
   public int indexOf(String path) {
     return Arrays.binarySearch(paths, path);
   }
 
-  /** Returns an identity key that is the same for watchlists that share their paths array. */
-  public Object pathsIdentity() {
-    return paths;
+  @Override
+ public Object sharedPaths() {
+return paths;
   }
 
-  /** Estimates the memory of the paths and revisions. */
+  @Override
   public long bytes() {
-    return Arrays.stream(paths).mapToLong(path -> ITEM_BYTES + path.length()).sum();
+    long bytes = 0;
+ for (String path : paths) {
+ bytes += ITEM_BYTES + path.length();
+ }
+ return bytes;
   }
 
-  /** Returns a hash of the paths, whether or not they are shared. */
+  @Override
   public int pathsHash() {
     return Arrays.hashCode(paths);
   }
@@ -116,9 +127,14 @@ public final class Watchlist {
     return Arrays.stream(paths).map(Path::trusted).toList();
   }
 
+  @Override
+  public List<String> namespaces() {
+    return namespaces;
+  }
+
   /** Returns the config folders of the items' namespaces, in order. */
-  public List<Path> namespaces() {
-    return Arrays.stream(paths).map(Watchlist::namespace).distinct().map(Path::trusted).toList();
+  public List<Path> folders() {
+    return namespaces.stream().map(NamespaceNodes.CONFIG::trustedChild).toList();
   }
 
   /** Returns whether any event's path is in this list, without reading the state. */
@@ -144,14 +160,14 @@ public final class Watchlist {
       if (slash != folderPath.length() || !path.startsWith(folderPath)) {
         folderPath = path.substring(0, slash);
         folder = state.tree().find(Path.trusted(folderPath));
-        rollouts = state.tree().find(Rollouts.path(namespaceName(path)));
+        rollouts = state.tree().find(Rollouts.path(WatchTargets.namespaceOf(path)));
       }
       Node node = folder == null ? null : folder.child(path.substring(slash + 1));
       Node item = node != null && Configs.isItem(node) ? node : null;
       Node selected =
           rollouts == null ? item : Rollouts.select(rollouts, name(path), item, recipient);
       if (revision(selected) != revisions[i]) {
-        found.add(new Difference(namespaceName(path), name(path), selected, selected != item));
+        found.add(new Difference(WatchTargets.namespaceOf(path), name(path), selected, selected != item));
       }
     }
     found.sort(Comparator.comparingLong(Difference::revision));
@@ -160,11 +176,6 @@ public final class Watchlist {
 
   private static long revision(@Nullable Node item) {
     return item == null ? ABSENT : item.stat().modifiedRevision();
-  }
-
-  private static String namespaceName(String path) {
-    String namespace = namespace(path);
-    return namespace.substring(namespace.lastIndexOf('/') + 1);
   }
 
   private static String name(String path) {

@@ -1,5 +1,6 @@
 package dev.muster.service.config;
 
+import java.util.List;
 import dev.muster.config.application.process.Reading;
 import dev.muster.config.delivery.DeliveryRecorder;
 import dev.muster.config.delivery.SharedPaths;
@@ -103,16 +104,16 @@ public class DeliveryTracker {
 
   /** Registers a poll as a subscriber of many items. The caller must close the subscription. */
   public Subscription poll(Call call, String view, Watchlist list) {
-    return subscribe(call, WatchKind.POLL, view, new WatchedItems(list));
+    return subscribe(call, WatchKind.POLL, view, list);
   }
 
   /** Like {@link #poll(Call, String, Watchlist)}, for the layers of an effective configuration. */
   public Subscription poll(
       Call call, String view, ClientSpec client, Reading layers, Watchlist items) {
+    Subscription subscription =
+        items.size() == 0 ? Subscription.NONE : register(call, WatchKind.POLL, view, items);
     processes.effectiveRead(call, client, layers, false);
-    return items.size() == 0
-        ? Subscription.NONE
-        : register(call, WatchKind.POLL, view, new WatchedItems(items));
+    return subscription;
   }
 
   /** Registers a read as a subscriber, if it is conditional or a long poll. */
@@ -153,7 +154,9 @@ public class DeliveryTracker {
         && deliveries.isRenewalDue(client)) {
       renewReports(call, targets);
     }
-    return registry.watchConfig(names.watcher(call, targets.namespaces()), kind, view, targets);
+    List<String> namespaces = targets.namespaces();
+    boolean isKnown = namespaces.size() == 1 && processes.isKnown(call, namespaces.getFirst());
+    return registry.watchConfig(isKnown ? call.client() : names.watcher(call, namespaces), kind, view, targets);
   }
 
   /** Keeps a client's reports from expiring while its items do not change. */
@@ -165,48 +168,6 @@ public class DeliveryTracker {
         deliveries.confirmRevision(
             path.segment(1), Configs.name(path), client, targets.revision(i));
       }
-    }
-  }
-
-  private record WatchedItems(Watchlist list) implements WatchTargets {
-    @Override
-    public int size() {
-      return list.size();
-    }
-
-    @Override
-    public String path(int index) {
-      return list.path(index);
-    }
-
-    @Override
-    public long revision(int index) {
-      return list.revision(index);
-    }
-
-    @Override
-    public int indexOf(String path) {
-      return list.indexOf(path);
-    }
-
-    @Override
-    public Object sharedPaths() {
-      return list.pathsIdentity();
-    }
-
-    @Override
-    public int pathsHash() {
-      return list.pathsHash();
-    }
-
-    @Override
-    public long bytes() {
-      return list.bytes();
-    }
-
-    @Override
-    public int unsharedPathCount() {
-      return list.isShared() ? 0 : list.size();
     }
   }
 }

@@ -101,7 +101,7 @@ final class PolledItems implements StateQuery<Changes> {
     if (!isAuthorized(state)) {
       list.items().forEach(item -> call.require(Verb.READ, TreeAddresses.of(item.segments())));
       authorized = call.caller();
-      authorizedRevision = accessRevision(state);
+      authorizedRevision = AccessNodes.revision(state);
     }
     if (request.subscribes) {
       subscription.open(() -> node.tracker.poll(call, "", list));
@@ -123,17 +123,15 @@ final class PolledItems implements StateQuery<Changes> {
   }
 
   private boolean isAuthorized(State state) {
-    return call.caller().equals(authorized) && accessRevision(state) == authorizedRevision;
+    return call.caller().equals(authorized) && AccessNodes.revision(state) == authorizedRevision;
   }
 
-  private static long accessRevision(State state) {
-    return state.tree().subtreeRevision(AccessNodes.PATH);
-  }
+  
 
   /** Returns the roots of the watched namespaces that are labels. Their items have no events. */
   private List<Path> labels(State state) {
     return LabelView.isAnyNeeded(state)
-        ? list.namespaces().stream()
+        ? list.folders().stream()
             .filter(root -> SharedLabel.find(state, root.name()) != null)
             .toList()
         : List.of();
@@ -164,12 +162,12 @@ final class PolledItems implements StateQuery<Changes> {
 
     @Override
     public boolean equals(@Nullable Object other) {
-      return other instanceof Items items && list.pathsIdentity() == items.list.pathsIdentity();
+      return other instanceof Items items && list.sharedPaths() == items.list.sharedPaths();
     }
 
     @Override
     public int hashCode() {
-      return System.identityHashCode(list.pathsIdentity());
+      return System.identityHashCode(list.sharedPaths());
     }
   }
 
@@ -182,7 +180,7 @@ final class PolledItems implements StateQuery<Changes> {
                   WatchPoint.subtree(Rollouts.path(path.segment(1), Configs.name(path)))))
           .toList();
     }
-    List<Path> namespaces = list.namespaces();
+    List<Path> namespaces = list.folders();
     Stream<Path> roots =
         namespaces.size() <= RequestLimits.POLL_PATHS_MAX
             ? namespaces.stream().flatMap(path -> Stream.of(path, Rollouts.path(path.segment(1))))
@@ -197,7 +195,7 @@ final class PolledItems implements StateQuery<Changes> {
 
   @Override
   public void retain(WaitingCalls.Ticket ticket) {
-    ticket.retain(list.pathsIdentity(), list.bytes());
+    ticket.retain(list.sharedPaths(), list.bytes());
   }
 
   private boolean needsDecryption(Difference change) {

@@ -1,5 +1,11 @@
 package dev.muster.service.config;
 
+import dev.muster.subscription.Client;
+import dev.muster.subscription.SubscriptionRegistry;
+import dev.muster.service.Caller;
+import dev.muster.config.ProcessNodes;
+import dev.muster.access.AccessNodes;
+import dev.muster.store.core.Tree;
 import dev.muster.access.permission.Verb;
 import dev.muster.config.application.process.ContestedNames;
 import dev.muster.config.application.process.Credential;
@@ -47,6 +53,21 @@ public class ProcessTracker {
   private final ReplicatedStore store;
   private final TextCipher cipher;
   private final ProcessOwnership ownership;
+  private final SubscriptionRegistry registry;
+
+  /**
+   * What a client's earlier request has shown: it owns its name, and its record has its reading.
+   * The client's object keeps this, so that its further requests need none of those checks.
+   *
+   * @param revision the last change to the access data or to the namespace's process records
+   */
+  private record Known(Caller caller, String namespace, long revision, Identity identity, Reading reading) {
+    boolean covers(Call call, Reading layers) {
+      return caller.labels().equals(call.caller().labels())
+          && reading.key().equals(layers.key())
+          && reading.revisions().keySet().equals(layers.revisions().keySet());
+    }
+  }
 
   ProcessTracker(
       ProcessRecorder recorder,
@@ -54,7 +75,9 @@ public class ProcessTracker {
       ReplicatedStore store,
       TextCipher cipher,
       ProcessOwnership ownership,
-      Policy policy) {
+ SubscriptionRegistry registry,
+ Policy policy) {
+ this.registry = registry;
     this.recorder = recorder;
     this.seats = seats;
     this.store = store;
@@ -90,14 +113,62 @@ public class ProcessTracker {
    * @param wasSent false if the caller has confirmed them
    */
   void effectiveRead(Call call, ClientSpec client, Reading layers, boolean wasSent) {
-    Identity identity = identify(call, client.namespace(), client.app());
-    if (identity != null && wasSent) {
-      recordLoad(call, client.namespace(), identity, layers);
-    } else if (identity != null) {
-      record(client.namespace(), identity, layers, false);
-    } else if (wasSent) {
-      markIfContested(call, client.namespace());
+    String namespace = client.namespace();
+    Known known = known(call, namespace);
+    if (known != null && known.covers(call, layers)) {
+      recorder.markHeard(namespace, known.identity);
+      return;
     }
+    long revision = revisionOfChecks(namespace);
+    Identity identity = identify(call, namespace, client.app());
+    if (identity == null) {
+      if (wasSent) {
+        markIfContested(call, namespace);
+      }
+    } else if (isSettled(namespace, identity, layers)) {
+      Client own = registry.client(call.client());
+      if (own != null) {
+        own.attach(new Known(call.caller(), namespace, revision, identity, layers));
+      }
+    } else if (wasSent) {
+      recordLoad(call, namespace, identity, layers);
+    } else {
+      record(namespace, identity, layers, false);
+    }
+  }
+
+  /**
+   * Returns whether the process has its name's only record, which needs no write now or merely
+   * because time passes.
+   */
+  private boolean isSettled(String namespace, Identity identity, Reading reading) {
+    List<Node> records = ProcessNodes.of(store.local(), namespace, identity.client());
+    return identity.kind() == Kind.OWN
+        && records.size() == 1
+        && records.getFirst().attributes().isEmpty()
+        && recorder.confirm(namespace, identity, reading, true);
+  }
+
+  /** Returns whether an earlier request has shown that the caller owns its name. */
+  boolean isKnown(Call call, String namespace) {
+    return known(call, namespace) != null;
+  }
+
+  private @Nullable Known known(Call call, String namespace) {
+    Client client = registry.client(call.client());
+    return client != null
+            && client.attachment() instanceof Known known
+            && call.protocol().equals(Protocols.REST)
+            && known.namespace.equals(namespace)
+            && known.caller.identity().equals(call.caller().identity())
+            && known.revision == revisionOfChecks(namespace)
+        ? known
+        : null;
+  }
+
+  private long revisionOfChecks(String namespace) {
+    State state = store.local();
+    return Math.max(AccessNodes.revision(state), state.tree().subtreeRevision(NamespaceNodes.processes(namespace)));
   }
 
   /** A read that has not waited may be a script's, and then does not make its client a process. */
@@ -219,6 +290,11 @@ public class ProcessTracker {
 
   /** Records that the caller has reported on an item, which it may have read in any way. */
   public void reported(Call call, ItemKey key, long revision) {
+    Known known = known(call, key.namespace());
+    if (known != null && known.reading.revisions().containsKey(key.name())) {
+      recorder.markHeard(key.namespace(), known.identity);
+      return;
+    }
     Identity identity = identify(call, key.namespace(), null);
     if (identity == null) {
       return;
@@ -244,7 +320,7 @@ public class ProcessTracker {
   /** Returns the caller's client name, or null if it has none or uses that of another's process. */
   @Nullable String client(Call call, String namespace) {
     String client = call.caller().clientId();
-    return client != null && ownership.speaksFor(call, namespace, client) ? client : null;
+    return client != null && (isKnown(call, namespace) || ownership.speaksFor(call, namespace, client)) ? client : null;
   }
 
   /** Returns null if the caller is not a process, or not the one that it names. */

@@ -1,5 +1,6 @@
 package dev.muster.store.watch;
 
+import java.util.stream.Collectors;
 import dev.muster.store.core.Event;
 import java.util.Collection;
 import java.util.HashMap;
@@ -27,12 +28,9 @@ public final class KeyIndex {
   /** The revision of each key, oldest first. */
   private final Map<Long, Long> revisions = new LinkedHashMap<>();
 
-  /** Watches of the same keys form a group, so that most of them register with one insertion. */
-  private final Map<Set<Long>, Group> groups = new HashMap<>();
+  private final Map<Long, Set<Watch>> watchesByKey = new HashMap<>();
 
-  private final Map<Long, Set<Group>> groupsByKey = new HashMap<>();
-
-  /** The revision up to which changes may be forgotten. */
+/** The revision up to which changes may be forgotten. */
   private long floor;
 
   public KeyIndex(Function<Event, Set<Long>> keysOf, int keysMax) {
@@ -57,14 +55,18 @@ public final class KeyIndex {
     if (lastChange(keys) > afterRevision) {
       return CompletableFuture.completedFuture(true);
     }
-    var watch = new Watch(groups.computeIfAbsent(keys, this::newGroup));
-    watch.group.watches.add(watch);
+    var watch = new Watch(keys);
+ keys.forEach(key -> watchesByKey.computeIfAbsent(key, first -> new HashSet<>(2)).add(watch));
     return watch;
   }
 
   public synchronized int waitingCount() {
-    return groups.values().stream().mapToInt(group -> group.watches.size()).sum();
-  }
+    return allWatches().size();
+ }
+
+ private Set<Watch> allWatches() {
+ return watchesByKey.values().stream().flatMap(Set::stream).collect(Collectors.toSet());
+ }
 
   /** Records events, and adds the wake-ups that must run once their state is published. */
   public void append(List<Event> events, List<Runnable> wakeUps) {
@@ -79,7 +81,7 @@ public final class KeyIndex {
   public synchronized void reset(long revision, List<Runnable> wakeUps) {
     floor = revision;
     revisions.clear();
-    wake(groups.values(), wakeUps);
+    wake(allWatches(), wakeUps);
   }
 
   private synchronized void touch(Long key, long revision, List<Runnable> wakeUps) {
@@ -90,54 +92,27 @@ public final class KeyIndex {
       floor = oldest.next();
       oldest.remove();
     }
-    wake(groupsByKey.getOrDefault(key, Set.of()), wakeUps);
+    wake(watchesByKey.getOrDefault(key, Set.of()), wakeUps);
   }
 
-  /** Nothing changes a group once it is removed, so its wake-up reads it without the lock. */
-  private void wake(Collection<Group> touched, List<Runnable> wakeUps) {
-    for (Group group : List.copyOf(touched)) {
-      remove(group);
-      wakeUps.add(() -> group.watches.forEach(watch -> watch.complete(true)));
-    }
-  }
-
-  private Group newGroup(Set<Long> keys) {
-    var group = new Group(keys);
-    keys.forEach(key -> groupsByKey.computeIfAbsent(key, first -> new HashSet<>(2)).add(group));
-    return group;
-  }
-
-  private void remove(Group group) {
-    group.isRemoved = true;
-    groups.remove(group.keys);
-    for (Long key : group.keys) {
-      groupsByKey.computeIfPresent(
-          key, (same, all) -> all.remove(group) && all.isEmpty() ? null : all);
+  private void wake(Set<Watch> touched, List<Runnable> wakeUps) {
+    for (Watch watch : List.copyOf(touched)) {
+      unregister(watch);
+      wakeUps.add(() -> watch.complete(true));
     }
   }
 
   private synchronized void unregister(Watch watch) {
-    Group group = watch.group;
-    if (!group.isRemoved && group.watches.remove(watch) && group.watches.isEmpty()) {
-      remove(group);
-    }
-  }
-
-  private static final class Group {
-    final Set<Long> keys;
-    final Set<Watch> watches = new HashSet<>();
-    boolean isRemoved;
-
-    Group(Set<Long> keys) {
-      this.keys = keys;
+    for (Long key : watch.keys) {
+      watchesByKey.computeIfPresent(key, (same, all) -> all.remove(watch) && all.isEmpty() ? null : all);
     }
   }
 
   private final class Watch extends TrackedFuture<Boolean> {
-    final Group group;
+    final Set<Long> keys;
 
-    Watch(Group group) {
-      this.group = group;
+    Watch(Set<Long> keys) {
+      this.keys = keys;
     }
 
     @Override

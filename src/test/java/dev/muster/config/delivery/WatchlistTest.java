@@ -127,14 +127,14 @@ class WatchlistTest {
     SharedPaths shared = new SharedPaths();
     SortedMap<Path, Long> known = new TreeMap<>(Map.of(Configs.path("n", "a"), 7L));
     Watchlist one = Watchlist.of(known).shared(shared);
-    assertFalse(one.isShared());
+    assertEquals(one.size(), one.unsharedPathCount());
     Watchlist same = Watchlist.of(known).shared(shared);
-    assertTrue(same.isShared());
-    assertSame(one.pathsIdentity(), same.pathsIdentity());
+    assertEquals(0, same.unsharedPathCount());
+    assertSame(one.sharedPaths(), same.sharedPaths());
     known.put(Configs.path("n", "a"), 8L);
     Watchlist newer = Watchlist.of(known).shared(shared);
-    assertSame(one.pathsIdentity(), newer.pathsIdentity());
-    assertFalse(newer.isShared());
+    assertSame(one.sharedPaths(), newer.sharedPaths());
+    assertEquals(newer.size(), newer.unsharedPathCount());
     assertEquals(List.of(7L, 8L), List.of(one.revision(0), newer.revision(0)));
   }
 
@@ -148,7 +148,7 @@ class WatchlistTest {
     assertEquals(3, list.size());
     assertEquals(9, list.newestRevision());
     assertEquals(
-        List.of(NamespaceNodes.configs("a"), NamespaceNodes.configs("b")), list.namespaces());
+        List.of(NamespaceNodes.configs("a"), NamespaceNodes.configs("b")), list.folders());
     assertEquals(List.copyOf(known.keySet()), list.items());
   }
 }

@@ -48,8 +48,14 @@ public record LayerName(String folder, String base) {
    * precedence first. {@code app.yaml} takes precedence over {@code app.YAML}.
    */
   public List<String> filesIn(Node parent, List<String> extensions) {
-    // The names that start with the base and a dot: '/' is the next character.
-    Set<String> namesakes = parent.children().subMap(base + ".", base + "/").keySet();
+    // A submap of a persistent map is a new tree, which costs more than these lookups.
+    String start = base + ".";
+    List<String> namesakes = new ArrayList<>(1);
+    for (String next = parent.children().ceilingKey(start);
+        next != null && next.startsWith(start);
+        next = parent.children().higherKey(next)) {
+      namesakes.add(next);
+    }
     List<String> files = new ArrayList<>();
     for (String extension : extensions) {
       for (String file : namesakes) {

@@ -59,8 +59,7 @@ final class EffectiveView extends View {
   private final long searchedRevision;
   private final long layersRevision;
   private final List<List<String>> folders;
-  private final Watchlist watchlist;
-  private final AtomicBoolean hasSubscriber = new AtomicBoolean();
+  private volatile @Nullable Watchlist watchlist;
 
   /** A revision up to which none of the names has changed. */
   private volatile long currentRevision;
@@ -106,10 +105,7 @@ final class EffectiveView extends View {
     fingerprint = Sha256.hex(visible.fingerprint().getBytes(UTF_8));
     warning = searcher.query().client().warningAbout(visible);
     reading = Reading.ofEffective(searcher.query().client(), found.revisions());
-    SortedMap<Path, Long> revisions = new TreeMap<>();
-    reading.revisions().forEach((item, at) -> revisions.put(Configs.path(namespace, item), at));
-    watchlist = Watchlist.of(revisions);
-  }
+    }
 
   private void addRight(Verb verb, String namespace, String item, boolean isHeld) {
     rights.add(new Right(verb, Addresses.item(namespace, item), isHeld));
@@ -192,8 +188,15 @@ final class EffectiveView extends View {
     return nearest;
   }
 
-  /** Returns the layers' items. Only the first subscriber's list counts as memory of its own. */
-  Watchlist watchlist(DeliveryTracker tracker) {
-    return hasSubscriber.getAndSet(true) ? watchlist.reused() : tracker.share(watchlist);
+  /** Returns the layers' items, as one list for all of the view's listeners. */
+  Watchlist watchlist(String namespace, DeliveryTracker tracker) {
+    Watchlist list = watchlist;
+    if (list == null) {
+      SortedMap<Path, Long> revisions = new TreeMap<>();
+      reading.revisions().forEach((item, at) -> revisions.put(Configs.path(namespace, item), at));
+      list = tracker.share(Watchlist.of(revisions)).reused();
+      watchlist = list;
+    }
+    return list;
   }
 }
