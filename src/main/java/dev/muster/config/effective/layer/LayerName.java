@@ -48,15 +48,8 @@ public record LayerName(String folder, String base) {
    * precedence first. {@code app.yaml} takes precedence over {@code app.YAML}.
    */
   public List<String> filesIn(Node parent, List<String> extensions) {
-    // A submap of a persistent map is a new tree, which costs more than these lookups.
-    String start = base + ".";
-    List<String> namesakes = new ArrayList<>(1);
-    for (String next = parent.children().ceilingKey(start);
-        next != null && next.startsWith(start);
-        next = parent.children().higherKey(next)) {
-      namesakes.add(next);
-    }
-    List<String> files = new ArrayList<>();
+    List<String> namesakes = namesakesIn(parent, '.');
+List<String> files = new ArrayList<>();
     for (String extension : extensions) {
       for (String file : namesakes) {
         if (extension.equalsIgnoreCase(file.substring(base.length() + 1))
@@ -66,6 +59,19 @@ public record LayerName(String folder, String base) {
       }
     }
     return files;
+  }
+
+  /** Returns the children of a folder whose names start with this base and a separator, sorted. */
+  public List<String> namesakesIn(Node parent, char separator) {
+    // A submap of a persistent map is a new tree, which costs more than these lookups.
+    String start = base + separator;
+    List<String> names = new ArrayList<>(0);
+    for (String next = parent.children().ceilingKey(start);
+        next != null && next.startsWith(start);
+        next = parent.children().higherKey(next)) {
+      names.add(next);
+    }
+    return names;
   }
 
   /** Returns whether an item's file or one of its folders is named after an application. */

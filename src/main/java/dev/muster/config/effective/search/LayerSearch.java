@@ -218,7 +218,7 @@ public final class LayerSearch {
     viewer.listed(name.folder());
     dependOn(folder.stat().childrenRevision());
     List<String> extensions = name.extensions(client.extensions());
-    // // A Nacos data ID may be the bare application name, with only a content type for its format.
+    // A Nacos data ID may be the bare application name, with only a content type for its format.
     boolean mayBeBare =
         name.equals(new LayerName("", client.app()))
             && !name.base().equals(LayerName.DEFAULTS)
@@ -233,8 +233,7 @@ public final class LayerSearch {
         addIf(isEnabled, name.resolve(file), node, reason);
       }
     }
-    // The names that start with the base and a dot: '/' is the next character.
-    for (String file : folder.children().subMap(name.base() + ".", name.base() + "/").keySet()) {
+    for (String file : name.namesakesIn(folder, '.')) {
       String misspelling = LayerName.misspelling(name.resolve(file));
       if (misspelling != null
           && file.lastIndexOf('.') == name.base().length()

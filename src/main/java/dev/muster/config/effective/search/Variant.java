@@ -1,5 +1,6 @@
 package dev.muster.config.effective.search;
 
+import java.util.Objects;
 import dev.muster.config.effective.layer.EffectiveException;
 import dev.muster.config.effective.layer.EffectiveLimits;
 import dev.muster.config.effective.layer.LayerName;
@@ -38,18 +39,14 @@ public record Variant(String item, Node node, SortedMap<String, String> conditio
   /** Returns the variants ordered by their number of conditions, then by name. */
   static List<Variant> find(
       Node folder, LayerName name, List<String> extensions, Predicate<Node> isItem) {
-    String start = name.base() + "+";
     List<Variant> variants = new ArrayList<>();
-    for (Map.Entry<String, Node> child : folder.children().tailMap(start, true).entrySet()) {
-      String file = child.getKey();
-      if (!file.startsWith(start)) {
-        break;
-      }
+    for (String file : name.namesakesIn(folder, '+')) {
+      Node node = Objects.requireNonNull(folder.child(file));
       int dot = file.lastIndexOf('.');
-      if (dot > start.length()
+      if (dot > name.base().length() + 1
           && extensions.stream().anyMatch(file.substring(dot + 1)::equalsIgnoreCase)
-          && isItem.test(child.getValue())) {
-        variants.add(of(name.resolve(file), child.getValue()));
+          && isItem.test(node)) {
+        variants.add(of(name.resolve(file), node));
         EffectiveException.checkLimit(
             "variants of one item", variants.size(), EffectiveLimits.VARIANTS_MAX);
       }

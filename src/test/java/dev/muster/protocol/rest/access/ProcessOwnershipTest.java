@@ -1,5 +1,7 @@
 package dev.muster.protocol.rest.access;
 
+import dev.muster.subscription.ClientIdentity;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.hamcrest.MatcherAssert.assertThat;
 import static org.hamcrest.Matchers.contains;
@@ -134,6 +136,41 @@ class ProcessOwnershipTest extends AccessFixture {
     assertEquals(records, records());
     assertEquals(deliveries, deliveries());
     report(cart, "&restart=true").statusCode(403);
+  }
+
+  @Test
+  void whatANodeRemembersOfAPollingProcessDoesNotServeAnotherTeam() {
+    String path = base + "/effective/till";
+    start(till);
+    String etag = named(till).get(path).header("ETag");
+    named(till).header("If-None-Match", etag).get(path).then().statusCode(304);
+    assertNotNull(registry.client(new ClientIdentity(NAME, "", "", "rest")).attachment());
+    List<ProcessRecord> records = records();
+    List<String> deliveries = deliveries();
+    write("/configs/" + SHARED, "b: 2");
+
+    named(cart).get(base + "/configs/" + SHARED).then().statusCode(200);
+    named(cart).get(base + "/effective/cart").then().statusCode(200);
+
+    awaitEarlierReads();
+    assertEquals(records, records());
+    assertEquals(deliveries, deliveries());
+  }
+
+  @Test
+  void aPollingProcessThatIsMarkedAsEndedIsRecordedAgain() {
+    String path = base + "/effective/till";
+    start(till);
+    String etag = named(till).get(path).header("ETag");
+    named(till).header("If-None-Match", etag).get(path).then().statusCode(304);
+    Path record = ProcessRecord.path(namespace, records().get(0).identity());
+    var end = new Change.SetAttributes(record, TreePMap.singleton("ended", "true"));
+    store.submit(new Command.Transact(List.of(), List.of(end))).join();
+
+    named(till).header("If-None-Match", etag).get(path).then().statusCode(304);
+
+    awaitEarlierReads();
+    assertFalse(ProcessRecord.isEnded(store.local().tree().find(record)));
   }
 
   @Test
