@@ -138,7 +138,7 @@ public final class FleetBench {
     }
     double cpuPerPublish = (server.cpuMillis() - cpu) / 3;
     double millisPerPublish = (SimulatedProcess.nowMillis() - startMillis) / 3.0;
-    addAllocation("Allocated per process and publish, KB", allocated, 3.0 * size);
+    double kbPerPublish = addAllocation("Allocated per process and publish, KB", allocated, 3.0 * size);
     profile("stop", "Publishes");
     add("Slowest heartbeat meanwhile, ms", (double) fleet.takeSlowestRenewalMillis());
     add("CPU per publish, ms", cpuPerPublish);
@@ -151,7 +151,10 @@ public final class FleetBench {
     profile("start", "Idle");
     allocated = allocatedBytes();
     double idleCores = idleCores();
-    addAllocation("Allocated per process and idle 5 s, KB", allocated, size);
+    double idleKb = addAllocation("Allocated per process and idle 5 s, KB", allocated, size);
+    if (subject != Subject.CONSUL) {
+      add("Allocated per process and publish above idle, KB", kbPerPublish - idleKb * millisPerPublish / IDLE_MILLIS);
+    }
     profile("stop", "Idle");
     add("CPU per idle second, ms", idleCores * 1_000);
     add("CPU per publish above idle, ms", cpuPerPublish - idleCores * millisPerPublish);
@@ -246,11 +249,13 @@ public final class FleetBench {
     return subject == Subject.CONSUL ? 0 : Jvm.allocatedBytes(server.node.pid());
   }
 
-  private void addAllocation(String row, long bytesBefore, double divisor)
+  private double addAllocation(String row, long bytesBefore, double divisor)
       throws IOException, InterruptedException {
-    if (subject != Subject.CONSUL) {
-      add(row, (allocatedBytes() - bytesBefore) / 1_000.0 / divisor);
-    }
+    double kb = (allocatedBytes() - bytesBefore) / 1_000.0 / divisor;
+ if (subject != Subject.CONSUL) {
+ add(row, kb);
+ }
+ return kb;
   }
 
   /**

@@ -26,8 +26,12 @@ public final class BatchPoll {
   /** An entry's result, or its error. */
   public record Outcome(@Nullable Versioned<byte[]> result, @Nullable MusterException error) {}
 
-  /** The result of the request's own watch, and the entries' outcomes in their order. */
-  public record Results<T>(Versioned<T> own, List<Outcome> entries) {}
+  /**
+   * The result of the request's own watch, and the entries' outcomes in their order.
+   *
+   * @param hasSecret whether a value or an error among them may contain a secret
+   */
+  public record Results<T>(Versioned<T> own, List<Outcome> entries, boolean hasSecret) {}
 
   /** Waits until the request's own watch or an entry has a result, or until the timeout. */
   public static <T> Uni<Versioned<Results<T>>> run(
@@ -58,8 +62,10 @@ public final class BatchPoll {
       Call request, Versioned<T> own, List<Watch<byte[]>> watches) {
     List<Outcome> outcomes = new ArrayList<>(watches.size());
     List<Uni<Void>> audits = new ArrayList<>();
-    for (Watch<byte[]> watch : watches) {
-      MusterException error = watch.error();
+    boolean hasSecret = request.hasRevealedSecret();
+ for (Watch<byte[]> watch : watches) {
+ hasSecret |= watch.hasResult() && watch.call.hasRevealedSecret();
+ MusterException error = watch.error();
       outcomes.add(new Outcome(error == null ? watch.result() : null, error));
       request.include(watch.call);
       ServiceOperation operation = watch.call.operation();
@@ -70,7 +76,7 @@ public final class BatchPoll {
         }
       }
     }
-    var results = Versioned.at(own.revision(), new Results<>(own, outcomes));
+    var results = Versioned.at(own.revision(), new Results<>(own, outcomes, hasSecret));
     return audits.isEmpty()
         ? Uni.createFrom().item(results)
         : Uni.join().all(audits).andFailFast().replaceWith(results);

@@ -39,17 +39,15 @@ public class BlockingQueries {
   private final SharedBuilds<State> builds;
   private final PollWorkers pollWorkers = new PollWorkers(POOL);
 
-  /** The views without a result, for as long as a watch refers to them. */
-  private final Cache<Inputs, View> byInputs =
-      Caffeine.newBuilder().executor(Runnable::run).weakValues().build();
-
-  private final Map<EventLoop, LoopTasks> loopTasks = new ConcurrentHashMap<>();
+  private final WaitGroups groups;
+private final Map<EventLoop, LoopTasks> loopTasks = new ConcurrentHashMap<>();
 
   public BlockingQueries(ReplicatedStore store, WaitingCalls waiting, Vertx vertx) {
     this.store = store;
     this.waiting = waiting;
     this.vertx = vertx;
     this.reads = new SharedReads(store);
+ this.groups = new WaitGroups(store);
     this.builds = new SharedBuilds<>(store::local);
   }
 
@@ -180,12 +178,11 @@ public class BlockingQueries {
         .header("Retry-After", "1");
   }
 
-  /** Returns the view in which the watches with these inputs wait, if their results differ. */
-  View waitingFor(Inputs inputs) {
-    return byInputs.get(inputs, first -> new View());
-  }
+  WaitGroups groups() {
+ return groups;
+ }
 
-  Executor tasksOf(EventLoop eventLoop) {
+Executor tasksOf(EventLoop eventLoop) {
     return loopTasks.computeIfAbsent(
         eventLoop,
         loop ->

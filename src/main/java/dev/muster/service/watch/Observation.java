@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  *     keeps waiting
  * @param cacheKey set if the value is cached. Slow polls with the same key then take turns instead
  *     of all building it
- * @param view set if other callers find the same result, and so can wait together
+ * @param view set if other callers find the same result. Its fingerprint is then taken only once
  */
 public record Observation<T>(
     long version,
@@ -70,8 +70,7 @@ public record Observation<T>(
     return new Observation<>(version, value, slow, fingerprint, key, view, isUnchanged);
   }
 
-  /** Lets the caller wait in a shared view. All of its callers must watch the same inputs. */
-  public Observation<T> in(View shared) {
+  Observation<T> in(View shared) {
     return new Observation<>(version, value, slow, fingerprint, cacheKey, shared, isUnchanged);
   }
 }

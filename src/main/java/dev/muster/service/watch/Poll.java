@@ -103,7 +103,7 @@ final class Poll<T> extends Wait<Versioned<T>> {
       respond(state);
     } else {
       park();
-      all.forEach(Watch::await);
+      all.forEach(watch -> watch.await(queries().groups()));
     }
   }
 

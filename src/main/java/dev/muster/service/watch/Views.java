@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  * This node's shared {@link View}s and their encoded bodies, each within a memory budget.
  * Thread-safe.
  *
- * <p>A view without its body still tells a client that it is current, and still wakes its watches.
+ * <p>A view without its body still tells a client that it is current.
  * The next client that needs the body builds it again. Concurrent misses each build it, so that an
  * event loop never waits for another thread; slow builds take turns in {@link SharedBuilds}.
  */
@@ -137,8 +137,7 @@ public class Views {
         .in(view);
   }
 
-  /** Returns the view of a result that derives from a source. See {@link #observe}. */
-  public View viewOf(String key, Object source, long variant) {
+  private View viewOf(String key, Object source, long variant) {
     for (View each : of(key)) {
       if (each instanceof OfSource view
           && view.variant == variant

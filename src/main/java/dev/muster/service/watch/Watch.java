@@ -30,7 +30,7 @@ public final class Watch<T> {
   // The outcome of the latest comparison. The state is not kept, because it holds replaced data.
   private long revision = Versioned.NONE;
   private long version = Versioned.NONE;
-  private @Nullable View view;
+  
   private @Nullable Versioned<T> value;
   private @Nullable MusterException error;
 
@@ -42,7 +42,7 @@ public final class Watch<T> {
 
   private @Nullable Object turnKey;
   private @Nullable Poll<?> poll;
-  private @Nullable View waitingIn;
+  private WaitGroups.@Nullable Group group;
   private volatile boolean isDue = true;
 
   /**
@@ -123,7 +123,7 @@ public final class Watch<T> {
    * Compares a due watch on the event loop. Returns false if that needs {@link #compareOnWorker}.
    */
   boolean compareInline(State state) {
-    leaveView();
+    leaveGroup();
     isDue = false;
     return compare(state, false);
   }
@@ -203,7 +203,6 @@ public final class Watch<T> {
     }
     revision = state.revision();
     version = found.version();
-    view = found.view();
     Path path = point.path();
     existingDepth = path.depth();
     while (existingDepth > 0 && state.tree().find(path.ancestor(existingDepth)) == null) {
@@ -211,28 +210,12 @@ public final class Watch<T> {
     }
   }
 
-  /**
-   * Waits for a change after the latest comparison, unless the watch waits already. If its result
-   * is not shared, it waits with the other watches that have the same inputs.
-   */
-  void await() {
-    if (waitingIn == null) {
-      waitingIn = view != null ? view : queries().waitingFor(inputs());
-      waitingIn.add(this, revision);
+  /** Waits for a change after the latest comparison, unless the watch waits already. */
+  void await(WaitGroups groups) {
+    if (group == null) {
+      var inputs = new Inputs.All(point, existingDepth, query.dependencies(), query.furtherInputs());
+      group = groups.join(this, inputs, revision);
     }
-  }
-
-  /** Makes a view's trigger fire at the first change after the latest comparison. */
-  void watchInputs(Trigger trigger) {
-    inputs().watch(queries().store(), trigger, revision);
-  }
-
-  private Inputs inputs() {
-    return new Inputs.All(point, existingDepth, query.dependencies(), query.furtherInputs());
-  }
-
-  private BlockingQueries queries() {
-    return Objects.requireNonNull(poll).queries();
   }
 
   /** Makes the watch due, or fails its poll if the store cannot watch. Runs on any thread. */
@@ -245,10 +228,10 @@ public final class Watch<T> {
     isDue = true;
   }
 
-  private void leaveView() {
-    if (waitingIn != null) {
-      waitingIn.remove(this);
-      waitingIn = null;
+  private void leaveGroup() {
+    if (group != null) {
+ group.leave(this);
+ group = null;
     }
   }
 
@@ -261,7 +244,7 @@ public final class Watch<T> {
   }
 
   void end() {
-    leaveView();
+    leaveGroup();
     subscription.close();
   }
 }

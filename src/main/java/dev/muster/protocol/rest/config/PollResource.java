@@ -124,7 +124,7 @@ public class PollResource {
         .await(call, items, watches, options)
         .flatMap(results -> {
           var response = new PollResponse(results.get());
-          return isGzip && !call.hasRevealedSecret()
+          return isGzip && !results.get().hasSecret()
               ? response.compressed()
               : Uni.createFrom().item(response.plain());
         });

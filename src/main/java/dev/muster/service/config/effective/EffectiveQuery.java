@@ -58,7 +58,7 @@ final class EffectiveQuery<T> implements StateQuery<T> {
   private boolean needsOwnRules;
 
   /** The view of the caller's configuration, once an observation has found it current. */
-  private @Nullable EffectiveView held;
+  @Nullable EffectiveView held;
 
   EffectiveQuery(
       Shared node,
@@ -239,7 +239,7 @@ final class EffectiveQuery<T> implements StateQuery<T> {
               call, read.tracking().view(), query.client(), view.reading, view.watchlist(query.client().namespace(), tracker)));
     }
     held = view;
-    return Observation.<T>unchanged(version).in(view);
+    return Observation.unchanged(version);
   }
 
   /** The delivery is recorded and audited only if the body becomes part of a response. */

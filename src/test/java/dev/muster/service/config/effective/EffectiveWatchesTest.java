@@ -316,7 +316,7 @@ class EffectiveWatchesTest {
     assertTrue(clients.stream().allMatch(each -> each.outcome().contains("hunter2")));
 
     View shared = clients.get(0).view;
-    assertTrue(clients.stream().allMatch(each -> each.view == shared), "all wait in one view");
+    assertTrue(clients.stream().allMatch(each -> each.view == shared), "all have one view");
     assertNotNull(node.views().body(shared));
 
     world.expireSecrets();

@@ -170,7 +170,7 @@ final class WatchFixture implements AutoCloseable {
     /** The newest version of the open poll, which the client learns only if that poll times out. */
     long pendingEtag;
 
-    /** The view in which the open poll waits. */
+    /** The view that the open poll has confirmed. */
     View view;
 
     private EffectiveQuery<Served> poll;
@@ -238,7 +238,7 @@ final class WatchFixture implements AutoCloseable {
             Objects.requireNonNullElseGet(poll.observeInline(state), () -> poll.observe(state));
         pendingEtag = found.version();
         if (found.isUnchanged()) {
-          view = found.view();
+          view = poll.held;
           var next = new Trigger();
           poll.furtherInputs().watch(store, next, state.revision());
           trigger = next;

@@ -51,7 +51,7 @@ class EffectivePollsTest extends EffectiveConfigTestBase {
     put("checkout/readme.txt", "y");
     put("shared/other.yaml", "db: 2");
     given().delete(Http.itemPath(namespace, "shared/other.yaml")).then().statusCode(200);
-    // Their one view watches the items and the namespace settings.
+    // Their one group watches the items and the namespace settings.
     Await.until("parked again", () -> store.waitingWatches() == 2);
     assertEquals(20, watchers.count());
     assertEquals(etag, get("checkout", "?profile=prod").statusCode(200).extract().header("ETag"));
