@@ -4,8 +4,8 @@ import dev.muster.audit.AuditLog;
 import dev.muster.config.application.process.Presence;
 import dev.muster.config.application.process.ProcessRecorder;
 import dev.muster.config.delivery.DeliveryRecorder;
+import dev.muster.config.delivery.ServedItem;
 import dev.muster.config.item.Configs;
-import dev.muster.config.rollout.Rollouts;
 import dev.muster.service.config.rollout.RegisteredInstances;
 import dev.muster.store.core.Path;
 import dev.muster.store.core.State;
@@ -25,6 +25,7 @@ import jakarta.enterprise.inject.Instance;
 import jakarta.enterprise.inject.Produces;
 import jakarta.inject.Singleton;
 import java.util.concurrent.TimeUnit;
+import java.util.function.LongPredicate;
 
 /**
  * Creates the subscription registry, its cluster queries and the recorders of deliveries, processes
@@ -130,8 +131,8 @@ class SubscriberProducer {
     }
 
     @Override
-    public long canary(State state, Path item) {
-      return Rollouts.revision(state, item);
+    public LongPredicate behind(State state, Path item) {
+      return new ServedItem(state, item)::isBehind;
     }
   }
 }

@@ -4,11 +4,19 @@ import dev.muster.store.core.Node;
 import dev.muster.store.core.Path;
 import dev.muster.store.core.State;
 import dev.muster.subscription.ClientSummary.TargetType;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.function.LongPredicate;
 
 /**
  * The revisions on this node that a scan compares clients with. A missing target has revision 0.
  */
-record RevisionView(State state, ItemRevisions items, String node) {
+record RevisionView(
+    State state, ItemRevisions items, String node, Map<String, LongPredicate> behindByItem) {
+  RevisionView(State state, ItemRevisions items, String node) {
+    this(state, items, node, new HashMap<>());
+  }
+
   /** Returns the revision of a target's latest change. For a prefix, it is that of its folder. */
   long revision(TargetType type, String path) {
     return switch (type) {
@@ -24,7 +32,9 @@ record RevisionView(State state, ItemRevisions items, String node) {
     };
   }
 
-  boolean isCanary(String path, long revision) {
-    return revision > 0 && items.canary(state, Path.trusted(path)) == revision;
+  boolean isBehind(String item, long revision) {
+    return behindByItem
+        .computeIfAbsent(item, path -> items.behind(state, Path.trusted(path)))
+        .test(revision);
   }
 }

@@ -46,7 +46,7 @@ record WatchState(
     boolean isExact =
         kind == WatchKind.POLL && targets.revision(index) != WatchTargets.UNKNOWN_REVISION;
     return held <= (isExact ? view.state().revision() : current)
-        && !view.isCanary(targets.path(index), held);
+        && view.isBehind(targets.path(index), held);
   }
 
   SubscriberStatus status(int index, String node) {

@@ -6,6 +6,7 @@ import dev.muster.config.application.process.Processes;
 import dev.muster.config.application.process.Reading;
 import dev.muster.config.application.process.RegisteredInstance;
 import dev.muster.config.delivery.KeyDisclosure;
+import dev.muster.config.delivery.ServedItem;
 import dev.muster.config.delivery.UnusedKeys;
 import dev.muster.config.effective.EffectiveConfigs;
 import dev.muster.config.effective.layer.Layers;
@@ -14,7 +15,6 @@ import dev.muster.config.item.Configs;
 import dev.muster.config.rollout.Rollout;
 import dev.muster.config.rollout.Rollouts;
 import dev.muster.error.MusterException;
-import dev.muster.store.core.Node;
 import dev.muster.store.core.State;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -42,6 +42,7 @@ public final class ProcessStatuses {
   private final EffectiveConfigs configs;
 
   private final Map<String, KeyDisclosure> disclosures = new HashMap<>();
+  private final Map<String, ServedItem> served = new HashMap<>();
 
   /** The items that apply to each effective configuration; empty if it cannot be computed. */
   private final Map<String, Optional<Set<String>>> layers = new HashMap<>();
@@ -258,9 +259,7 @@ public final class ProcessStatuses {
     Rollout canary = canary(item);
     boolean isCanary = canary != null && canary.revision() == revision;
     Status status;
-    if (!isCanary
-        && revision != published
-        && (own.isReporting() || !hasPublishedContent(item, revision))) {
+    if (!isCanary && served(item).isBehind(revision)) {
       status = Status.BEHIND;
     } else if (last.use() == Use.REJECTED) {
       status = Status.REJECTING;
@@ -268,8 +267,8 @@ public final class ProcessStatuses {
       status = Status.ROLLING_OUT;
     } else if (last.use() == Use.NEEDS_RESTART) {
       status = own.needsBuild() ? Status.NEEDS_BUILD : Status.NEEDS_RESTART;
-    } else if (last.use() == Use.UNCONFIRMED) {
-      status = Status.UNKNOWN;
+    } else if (last.use() == Use.UNCONFIRMED || (own.isReporting() && revision != published)) {
+      status = Status.UNKNOWN; // Its report on the published revision is outstanding.
     } else if (run.readsOnce()
         && run.health().instanceCount() > 1
         && instance != null
@@ -283,11 +282,9 @@ public final class ProcessStatuses {
     return new ItemStatus(item, revision, own.inUse(), published, failure, keys, status);
   }
 
-  /** A client that compares contents does not load a release that repeats what it has. */
-  private boolean hasPublishedContent(String item, long revision) {
-    Node node = Configs.find(state, namespace, item);
-    Releases.Release release = Releases.withContentOf(state, namespace, item, revision);
-    return node != null && release != null && release.content().equals(node.data());
+  private ServedItem served(String item) {
+    return served.computeIfAbsent(
+        item, first -> new ServedItem(state, Configs.path(namespace, item)));
   }
 
   private long published(String item) {

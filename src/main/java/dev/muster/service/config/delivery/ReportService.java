@@ -7,6 +7,7 @@ import dev.muster.config.delivery.Deliveries.Recipient;
 import dev.muster.config.delivery.Deliveries.Result;
 import dev.muster.config.delivery.DeliveryRecorder;
 import dev.muster.config.delivery.KeyDisclosure;
+import dev.muster.config.delivery.ServedItem;
 import dev.muster.config.delivery.UnreadKey;
 import dev.muster.config.delivery.UnusedKeys;
 import dev.muster.config.item.Configs;
@@ -212,6 +213,9 @@ public class ReportService {
     if (report.revision == published || (canary != null && report.revision == canary.revision())) {
       return null;
     }
+    if (!new ServedItem(state, key.path()).isBehind(report.revision)) {
+      return null;
+    }
     return List.of(
         ("The process counts as behind, because '%s' has revision %d and not %d. For an effective"
                 + " configuration, report the revision of each layer instead of the ETag.")
@@ -308,12 +312,11 @@ public class ReportService {
   private static ReportPage page(
       State state, ItemKey key, ReportFilter filter, Cursor cursor, long version) {
     long current = Configs.revision(state, key.path());
-    long canary = Rollouts.revision(state, key.path());
     List<Recipient> recipients = Deliveries.recipients(state, key.namespace(), key.name());
     NavigableMap<String, Recipient> byClient = new TreeMap<>();
     recipients.forEach(each -> byClient.put(each.client(), each));
-    Predicate<DeliveryRecord> isBehind =
-        last -> last.revision() != current && last.revision() != canary;
+    var served = new ServedItem(state, key.path());
+    Predicate<DeliveryRecord> isBehind = last -> served.isBehind(last.revision());
     List<DeliveryRecord> latest = recipients.stream().map(Recipient::last).toList();
     Rollout rollout = Rollouts.find(state, key.namespace(), key.name());
     KeyDisclosure disclosure = new KeyDisclosure(state, key.namespace(), key.name());

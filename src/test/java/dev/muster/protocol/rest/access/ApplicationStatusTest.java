@@ -244,6 +244,56 @@ class ApplicationStatusTest extends AccessFixture {
   }
 
   @Test
+  void allListsAgreeThatAClientWithThePublishedContentIsNotBehind() {
+    write("/configs/gate.yml", "pool: 1");
+    register("gate", as(admin));
+    client(namespace).get("/spring/gate/prod/" + namespace).then().statusCode(200);
+    write("/configs/gate.yml", "pool: 2");
+    awaitBehind("gate", "gate.yml", "behind", 1);
+    write("/configs/gate.yml", "pool: 1");
+    awaitBehind("gate", "gate.yml", "current", 0);
+    write("/configs/gate.yml", "pool: 3");
+    awaitBehind("gate", "gate.yml", "behind", 1);
+  }
+
+  @Test
+  void aReportingClientWithThePublishedContentIsUnknownUntilItReports() {
+    String etag = load(namespace, "").header("ETag");
+    client(namespace)
+        .header("If-None-Match", etag)
+        .get(base + "/effective/till")
+        .then()
+        .statusCode(304);
+    write("/configs/" + IMPORTED, "pool: 2");
+    awaitBehind("till", IMPORTED, "behind", 1);
+    as(admin).get(base + "/listeners/" + IMPORTED).then().body("behind", equalTo(1));
+    write("/configs/" + IMPORTED, "pool: 1");
+    awaitBehind("till", IMPORTED, "unknown", 0);
+    as(admin)
+        .get(base + "/listeners/" + IMPORTED)
+        .then()
+        .body("subscribers.behind", contains(false));
+    load(namespace, "");
+    awaitBehind("till", IMPORTED, "current", 0);
+  }
+
+  /** Waits for the status of the one process, which is named like the namespace, in every list. */
+  private void awaitBehind(String application, String item, String status, int behind) {
+    Await.that(application + " is " + status)
+        .untilAsserted(() -> {
+          JsonPath processes = as(admin).get(base + "/applications/" + application).jsonPath();
+          JsonPath reports = as(admin).get(base + "/reports/" + item).jsonPath();
+          JsonPath clients = as(admin).get("/api/v1/clients?search=" + namespace).jsonPath();
+          assertEquals(
+              List.of(List.of(status), List.of(behind > 0), List.of(behind)),
+              List.of(
+                  processes.getList("processes.findAll { it.client }.status"),
+                  reports.getList("reports.behind"),
+                  clients.getList("clients.behind")));
+        });
+  }
+
+  @Test
   void aNacosClientOverHttpIsAProcessButAnOperatorsLookIsNot() {
     String item = "gate.yml";
     write("/configs/" + item, "pool: 1");
