@@ -60,6 +60,9 @@ final class FailingApplications {
     List<Finding> notices = new ArrayList<>();
     Map<String, List<RecentChanges.Change>> published = new HashMap<>();
     for (Traffic.Key key : traffic.reconfiguredWithin(Long.MAX_VALUE)) {
+      if (!traffic.mayHaveErrors(key)) {
+        continue;
+      }
       var releases =
           published.computeIfAbsent(key.namespace(), name -> uptakes.recent(state, name).changes());
       List<ChangeRollout> rollouts = ChangeRollout.list(state, key.namespace());

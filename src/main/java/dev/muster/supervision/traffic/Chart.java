@@ -19,6 +19,9 @@ public final class Chart {
 
   private final Map<Role, Series> byRole = new EnumMap<>(Role.class);
 
+  /** The latest step in which a request may have failed. */
+  private int lastErrorStep = Integer.MIN_VALUE;
+
   /**
    * One step. Counts are null if no such process has reported on it.
    *
@@ -43,6 +46,9 @@ public final class Chart {
     long length = interval.toMillis() - from;
     if (length > TrafficLimits.SILENCE_MILLIS) {
       return;
+    }
+    if (interval.counts().serverErrors() > 0 || interval.counts().clientErrors() > 0) {
+      lastErrorStep = Math.max(lastErrorStep, stepAt(interval.toMillis()));
     }
     Series series = byRole.computeIfAbsent(role, first -> new Series());
     long[] counts = Totals.of(interval).toArray(0);
@@ -74,6 +80,10 @@ public final class Chart {
                   from, isComplete, others, withdrawn == null ? null : published, withdrawn));
     }
     return steps;
+  }
+
+  synchronized boolean mayHaveErrors(long nowMillis) {
+    return lastErrorStep > stepAt(nowMillis) - STEPS;
   }
 
   private Map<Integer, Totals> sums(Role role) {

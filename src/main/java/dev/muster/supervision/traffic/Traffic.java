@@ -134,6 +134,11 @@ public final class Traffic implements RequestHistory {
     return application.chart.steps(nowMillis, completeUntilMillis);
   }
 
+  /** Returns false if no request in an application's chart has failed. */
+  public boolean mayHaveErrors(Key key) {
+    return find(key).chart.mayHaveErrors(clock.millis());
+  }
+
   /** Returns the recent moments at which processes of an application began to use a canary. */
   public NavigableSet<Long> canaryStarts(Key key) {
     return new TreeSet<>(find(key).canaryStarts);
