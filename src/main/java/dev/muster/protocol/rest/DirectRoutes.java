@@ -73,7 +73,7 @@ class DirectRoutes {
    *
    * @param path the decoded segments, of which the first three are {@code api/v1/namespaces}
    */
-  private record Arguments(HttpServerRequest request, List<String> path, @Nullable Object body) {
+  record Arguments(HttpServerRequest request, List<String> path, @Nullable Object body) {
     String namespace() {
       return path.get(3);
     }

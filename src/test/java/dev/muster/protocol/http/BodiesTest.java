@@ -49,6 +49,17 @@ class BodiesTest {
   }
 
   @Test
+  void joinsTheChunksOfABody() throws IOException {
+    String item = Http.itemPath(Http.createNamespace(), "a");
+    String head = "PUT " + item + " HTTP/1.1\r\nHost: localhost\r\nConnection: close\r\n";
+    String chunks = "3\r\nabc\r\n1\r\nd\r\n1\r\ne\r\n0\r\n\r\n";
+
+    Http.sendRaw(head + "Transfer-Encoding: chunked\r\n\r\n" + chunks);
+
+    assertEquals("abcde", given().get(item).asString());
+  }
+
+  @Test
   void rejectsOversizedChunkedBody() throws IOException {
     String namespace = Http.createNamespace();
     try (Socket socket = Http.connect()) {
