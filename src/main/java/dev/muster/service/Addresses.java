@@ -42,7 +42,8 @@ public final class Addresses {
   }
 
   public static Address service(String namespace, String service) {
-    return new Address(List.of(TreeAddresses.NAMESPACES, namespace, TreeAddresses.SERVICES, service));
+    return new Address(
+        List.of(TreeAddresses.NAMESPACES, namespace, TreeAddresses.SERVICES, service));
   }
 
   public static @Nullable String namespaceOf(Address address) {

@@ -43,7 +43,8 @@ public final class Cookies {
   static @Nullable String value(RoutingContext context, String name) {
     HttpServerRequest request = context.request();
     // Vert.x would create a cookie jar, also for a request without cookies.
-    Cookie cookie = request.headers().contains(HttpHeaderNames.COOKIE) ? request.getCookie(name) : null;
+    Cookie cookie =
+        request.headers().contains(HttpHeaderNames.COOKIE) ? request.getCookie(name) : null;
     return cookie == null ? null : cookie.getValue();
   }
 

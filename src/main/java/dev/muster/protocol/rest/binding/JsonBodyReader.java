@@ -72,7 +72,8 @@ public class JsonBodyReader implements ServerMessageBodyReader<Record> {
   public static void requireFields(@Nullable Object value, String path) {
     String missing = findMissing(value);
     if (missing != null) {
-      String field = path.isEmpty() && missing.startsWith(".") ? missing.substring(1) : path + missing;
+      String field =
+          path.isEmpty() && missing.startsWith(".") ? missing.substring(1) : path + missing;
       throw new MusterException(ErrorCode.MISSING_FIELD, "The field '" + field + "' is required.")
           .with("field", field);
     }
