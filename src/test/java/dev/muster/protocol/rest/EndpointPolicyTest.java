@@ -171,7 +171,8 @@ class EndpointPolicyTest {
       request.accept("text/event-stream");
     }
     if (bearer != null) {
-      request.header("Authorization", "Bearer " + bearer);
+      // With a cookie, the request takes Quarkus's router, where this test can see its call.
+      request.header("Authorization", "Bearer " + bearer).cookie("observed", "true");
     }
     if (method.startsWith("P")) {
       request
