@@ -35,10 +35,6 @@ public record ItemVersion(
     this(content, metadata, origin, validation, true);
   }
 
-  public ItemVersion withMetadata(ItemMetadata other) {
-    return new ItemVersion(content, other, origin, validation, inPlace);
-  }
-
   /** Returns this version as the node of an item. A secret's data may still be plain text. */
   public Node toNode() {
     return Node.assemble(content.data(), attributes(), Stat.ROOT, TreePMap.empty());

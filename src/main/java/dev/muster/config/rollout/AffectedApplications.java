@@ -17,8 +17,6 @@ import java.util.Set;
  * @param registered those of the applications that had instances
  */
 public record AffectedApplications(Map<String, Set<String>> readers, Set<String> registered) {
-  public static final AffectedApplications UNKNOWN = new AffectedApplications(Map.of(), Set.of());
-
   private static final String SEPARATOR = "\t";
 
   /**

@@ -100,10 +100,6 @@ public final class ClientMemory {
   }
 
   /** Returns whether a reservation would succeed now. */
-  public synchronized boolean fits(Use use, long bytes) {
-    return fits(use, bytes, 0);
-  }
-
   private boolean fits(Use use, long bytes, long ownBytes) {
     long pooled = pooledBytes(use, bytes);
     long free = poolFreeBytes - (pooled - pooledBytes(use, 0));

@@ -34,10 +34,6 @@ public record ChangeOptions(
     this(dryRun, diff, review, canary, false, false, false, Set.of(), null);
   }
 
-  /** Publishes directly. */
-  public static final ChangeOptions DEFAULT =
-      new ChangeOptions(false, false, ReviewMode.NEVER, null);
-
   /**
    * Returns these options with the namespace's default rollout. A rollback or a restore gets none.
    */
