@@ -188,19 +188,11 @@ public final class GitClient {
    *
    * @param pin the id of the commit to download instead, or empty
    * @param known a commit that the caller does not need again
+   * @param depth the number of generations of commits to download
+   * @param beforeDownload receives the commit's id, unless nothing is downloaded
    * @return null if the ref points to the known commit and has the same names
    * @throws IOException with a message for the user, which contains no credential. Its cause is a
    *     {@link MissingRefException} if the repository has no such ref.
-   */
-  public @Nullable Download fetch(Remote remote, String refName, String pin, @Nullable Commit known)
-      throws IOException {
-    return fetch(remote, refName, pin, known, 1, commit -> {});
-  }
-
-  /**
-   * Like {@link #fetch(Remote, String, String, Commit)}, with this many generations of commits.
-   *
-   * @param beforeDownload receives the commit's id, unless nothing is downloaded
    */
   public @Nullable Download fetch(
       Remote remote,

@@ -24,12 +24,9 @@ public record LeaderTerm(long claimedRevision) {
   /**
    * Returns the command that claims the tasks. It fails if another claim was made after the given
    * state, because a deposed leader's delayed claim would otherwise lock out its successor.
+   *
+   * @param further the changes below {@code /muster} that the claim also makes if it succeeds
    */
-  static Command claim(State state, String node, long term) {
-    return claim(state, node, term, List.of());
-  }
-
-  /** Returns a claim that makes further changes below {@code /muster} if it succeeds. */
   static Command claim(State state, String node, long term, List<Change> further) {
     Node last = state.tree().find(PATH);
     Guard unchanged =

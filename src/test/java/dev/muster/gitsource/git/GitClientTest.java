@@ -94,7 +94,7 @@ class GitClientTest {
 
   private Checkout fetch(Remote remote, String ref, String folder) throws IOException {
     return Heap.FETCHES.call(() -> {
-      try (var download = client.fetch(remote, ref, "", null)) {
+      try (var download = client.fetch(remote, ref, "", null, 1, _ -> {})) {
         return download.checkout(folder, Exclusions.NONE);
       }
     });
@@ -104,7 +104,7 @@ class GitClientTest {
     Checkout checkout = fetch(remote, "main", "config");
     assertEquals(head, checkout.commit().id());
     assertEquals("a: 2", new String(checkout.files().get("a.yaml"), UTF_8));
-    assertNull(client.fetch(remote, "main", "", checkout.commit()));
+    assertNull(client.fetch(remote, "main", "", checkout.commit(), 1, _ -> {}));
     assertEquals(List.of("HEAD", "main"), fetch(remote, "HEAD", "").commit().refNames());
   }
 
@@ -125,7 +125,7 @@ class GitClientTest {
     assertEquals(first, fetch(remote, "v1", "").commit().id());
     Commit tagged = fetch(remote, "refs/tags/v1", "").commit();
     assertEquals(List.of("refs/tags/v1", "v1"), tagged.refNames());
-    assertNull(client.fetch(remote, "refs/tags/v1", "", tagged));
+    assertNull(client.fetch(remote, "refs/tags/v1", "", tagged, 1, _ -> {}));
   }
 
   @Test
@@ -311,7 +311,7 @@ class GitClientTest {
     assertFails("more than 500000 bytes", remote, "large");
     assertEquals(1, acquired.get());
     Heap.FETCHES.run(() -> {
-      try (var download = client.fetch(remote, "main", "", null)) {
+      try (var download = client.fetch(remote, "main", "", null, 1, _ -> {})) {
         assertEquals(Set.of("zeros"), download.checkout("", Exclusions.NONE).files().keySet());
         assertEquals(0, permits.availablePermits());
       }

@@ -300,7 +300,7 @@ class HeartbeatRelayTest {
   }
 
   private LeaderTerm claim(String node) {
-    Reply reply = log.submitFromOtherNode(LeaderTerm.claim(log.local(), node, 1));
+    Reply reply = log.submitFromOtherNode(LeaderTerm.claim(log.local(), node, 1, List.of()));
     return new LeaderTerm(((Reply.Done) reply).revision());
   }
 

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.muster.store.core.Reply;
 import dev.muster.store.replicated.LocalStore;
+import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -19,7 +20,8 @@ class JobSupervisorTest {
   }
 
   private JobSupervisor nextLeader(long revision) {
-    var claimed = (Reply.Done) store.submit(LeaderTerm.claim(store.local(), "n", 1)).join();
+    var claimed =
+        (Reply.Done) store.submit(LeaderTerm.claim(store.local(), "n", 1, List.of())).join();
     return new JobSupervisor(store, new LeaderTerm(claimed.revision()), "the job", revision);
   }
 

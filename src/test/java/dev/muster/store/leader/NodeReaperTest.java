@@ -31,7 +31,7 @@ class NodeReaperTest {
   }
 
   private void begin() {
-    Command claim = LeaderTerm.claim(log.local(), "n1", 1);
+    Command claim = LeaderTerm.claim(log.local(), "n1", 1, List.of());
     reaper.begin(new LeaderTerm(((Reply.Done) log.submitFromOtherNode(claim)).revision()));
   }
 
@@ -140,7 +140,7 @@ class NodeReaperTest {
     begin();
     store.delayCommands();
     tickAfter(TTL + 1);
-    log.submitFromOtherNode(LeaderTerm.claim(log.local(), "n2", 2));
+    log.submitFromOtherNode(LeaderTerm.claim(log.local(), "n2", 2, List.of()));
     store.deliverDelayed();
     assertTrue(exists("/t"));
   }
@@ -192,7 +192,7 @@ class NodeReaperTest {
     store.create("/c", NodeLifetime.container());
     List<Path> scanned = new ArrayList<>();
     var counting = new NodeReaper(store, path -> !scanned.add(path), GRACE, () -> clockMillis);
-    Command claim = LeaderTerm.claim(log.local(), "n1", 1);
+    Command claim = LeaderTerm.claim(log.local(), "n1", 1, List.of());
     counting.begin(new LeaderTerm(((Reply.Done) log.submitFromOtherNode(claim)).revision()));
     counting.tick(0);
 

@@ -54,7 +54,7 @@ class SessionExpiryPolicyTest {
   }
 
   private void begin() {
-    Command claim = LeaderTerm.claim(log.local(), "n1", 1);
+    Command claim = LeaderTerm.claim(log.local(), "n1", 1, List.of());
     now = 0;
     expiry.begin(new LeaderTerm(((Reply.Done) log.submitFromOtherNode(claim)).revision()));
     expiry.tick(now);

@@ -33,7 +33,7 @@ class SessionExpiryTest {
   }
 
   private void begin() {
-    Command claim = LeaderTerm.claim(log.local(), "n1", 1);
+    Command claim = LeaderTerm.claim(log.local(), "n1", 1, List.of());
     leaderTerm = new LeaderTerm(((Reply.Done) log.submitFromOtherNode(claim)).revision());
     now = 0;
     expiry.begin(leaderTerm);
@@ -189,7 +189,7 @@ class SessionExpiryTest {
     store.delayCommands();
     run(TTL + 3 * STEP);
     assertEquals(1, store.closeCommands().size());
-    log.submitFromOtherNode(LeaderTerm.claim(log.local(), "n2", 2));
+    log.submitFromOtherNode(LeaderTerm.claim(log.local(), "n2", 2, List.of()));
     store.deliverDelayed();
     assertTrue(isOpen(1));
   }

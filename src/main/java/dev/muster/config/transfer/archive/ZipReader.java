@@ -53,10 +53,6 @@ final class ZipReader {
         && (bytes[2] == 3 || bytes[2] == 5);
   }
 
-  static Archive read(byte[] bytes) {
-    return read(bytes, StandardCharsets.UTF_8);
-  }
-
   /**
    * Unpacks an archive.
    *

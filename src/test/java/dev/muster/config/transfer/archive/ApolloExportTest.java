@@ -1,5 +1,6 @@
 package dev.muster.config.transfer.archive;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -23,7 +24,7 @@ class ApolloExportTest extends ArchiveFixture {
 
   @Test
   void importsSelectedApolloEnvironment() {
-    assertEquals(BundleFormat.APOLLO, BundleFormat.detect(ZipReader.read(APOLLO)));
+    assertEquals(BundleFormat.APOLLO, BundleFormat.detect(ZipReader.read(APOLLO, UTF_8)));
     Bundle bundle = BundleFormat.APOLLO.read(APOLLO, options("DEV"));
     assertEquals(3, bundle.items().size());
     assertItem(bundle, "shop/application.properties", "text/x-java-properties", "a=1");

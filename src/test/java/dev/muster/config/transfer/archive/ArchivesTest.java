@@ -1,5 +1,6 @@
 package dev.muster.config.transfer.archive;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -55,7 +56,8 @@ class ArchivesTest extends ArchiveFixture {
     SortedMap<String, Bundle.Item> items = new TreeMap<>(Map.of("a/b.yaml", item));
     Archive archive =
         ZipReader.read(
-            MusterArchive.write(new Bundle(items, List.of(), List.of(), List.of(), ""), "shop", 1));
+            MusterArchive.write(new Bundle(items, List.of(), List.of(), List.of(), ""), "shop", 1),
+            UTF_8);
     assertEquals(
         "x: 1\n", new String(archive.files().get("items/a/b.yaml"), StandardCharsets.UTF_8));
     String manifest =

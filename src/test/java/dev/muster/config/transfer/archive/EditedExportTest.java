@@ -39,7 +39,7 @@ class EditedExportTest extends ArchiveFixture {
     }
     List.of(secrets).forEach(bundle::omitSecret);
     Map<String, String> files = new TreeMap<>();
-    ZipReader.read(MusterArchive.write(bundle.build(""), "shop", 7))
+    ZipReader.read(MusterArchive.write(bundle.build(""), "shop", 7), UTF_8)
         .files()
         .forEach((path, content) -> files.put(path, new String(content, UTF_8)));
     return files;
@@ -267,7 +267,8 @@ class EditedExportTest extends ArchiveFixture {
     var content = new Content("text/plain; charset=" + before, Bytes.wrap("a".getBytes(before)));
     exported.add("a", new Bundle.Item("a", content, ItemMetadata.NONE));
     Map<String, byte[]> files =
-        new TreeMap<>(ZipReader.read(MusterArchive.write(exported.build(""), "shop", 7)).files());
+        new TreeMap<>(
+            ZipReader.read(MusterArchive.write(exported.build(""), "shop", 7), UTF_8).files());
     files.put("items/a", text.getBytes(savedIn));
 
     Bundle bundle =

@@ -1,5 +1,6 @@
 package dev.muster.config.transfer.archive;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -44,7 +45,7 @@ class ZipReaderTest {
 
   private static String assertRejected(byte[] zip) {
     return String.valueOf(
-        assertThrows(TransferException.class, () -> ZipReader.read(zip)).getMessage());
+        assertThrows(TransferException.class, () -> ZipReader.read(zip, UTF_8)).getMessage());
   }
 
   private static ByteBuffer littleEndian(byte[] zip) {
@@ -57,7 +58,7 @@ class ZipReaderTest {
 
   @Test
   void readsStreamedZip() {
-    Map<String, byte[]> files = ZipReader.read(STREAMED_ZIP).files();
+    Map<String, byte[]> files = ZipReader.read(STREAMED_ZIP, UTF_8).files();
     assertEquals(List.of("empty", "a.txt"), List.copyOf(files.keySet()));
     assertArrayEquals("hello\n".getBytes(StandardCharsets.UTF_8), files.get("a.txt"));
     assertArrayEquals(new byte[0], files.get("empty"));
@@ -70,7 +71,7 @@ class ZipReaderTest {
     int entry = directory(zip);
     bytes.put(entry + 5, (byte) 3); // Marks the entry as created on Unix.
     bytes.putInt(entry + 38, 0120777 << 16);
-    Archive archive = ZipReader.read(zip);
+    Archive archive = ZipReader.read(zip, UTF_8);
     assertEquals(List.of("file.yaml"), List.copyOf(archive.files().keySet()));
     assertEquals(List.of("link.yaml"), archive.links());
   }
@@ -170,7 +171,7 @@ class ZipReaderTest {
   void limitsExtraFields() throws IOException {
     int bytes = TransferLimits.ZIP_EXTRA_BYTES_MAX;
     int files = TransferLimits.ZIP_EXTRAS_BYTES_MAX / bytes;
-    assertEquals(files, ZipReader.read(withExtraFields(files, bytes)).files().size());
+    assertEquals(files, ZipReader.read(withExtraFields(files, bytes), UTF_8).files().size());
     String tooLarge = "The extra fields and comments of the files are too large.";
     assertEquals(tooLarge, assertRejected(withExtraFields(1, bytes + 4)));
     assertEquals(tooLarge, assertRejected(withExtraFields(files + 1, bytes)));
@@ -191,14 +192,14 @@ class ZipReaderTest {
   @Test
   void readsCommentThatContainsTheEndSignature() {
     String comment = "PK\u0005\u0006" + "x".repeat(30);
-    assertEquals(comment, ZipReader.read(Zips.withComment(comment, "a", "one")).comment());
+    assertEquals(comment, ZipReader.read(Zips.withComment(comment, "a", "one"), UTF_8).comment());
   }
 
   /** A directory entry is never inflated, whatever size it declares. */
   @Test
   void skipsDirectoryEntries() {
     byte[] zip = Zips.of("a/", "\u0000".repeat(TransferLimits.CONTENTS_BYTES_MAX + 1), "b", "x");
-    assertEquals(List.of("b"), List.copyOf(ZipReader.read(zip).files().keySet()));
+    assertEquals(List.of("b"), List.copyOf(ZipReader.read(zip, UTF_8).files().keySet()));
   }
 
   @Test
@@ -212,6 +213,6 @@ class ZipReaderTest {
       zip.closeArchiveEntry();
     }
     assertEquals(
-        List.of("上海.yaml"), List.copyOf(ZipReader.read(out.toByteArray()).files().keySet()));
+        List.of("上海.yaml"), List.copyOf(ZipReader.read(out.toByteArray(), UTF_8).files().keySet()));
   }
 }
