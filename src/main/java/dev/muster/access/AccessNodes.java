@@ -1,8 +1,8 @@
 package dev.muster.access;
 
-import dev.muster.store.core.State;
 import dev.muster.store.core.Node;
 import dev.muster.store.core.Path;
+import dev.muster.store.core.State;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;

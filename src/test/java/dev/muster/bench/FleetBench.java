@@ -138,7 +138,8 @@ public final class FleetBench {
     }
     double cpuPerPublish = (server.cpuMillis() - cpu) / 3;
     double millisPerPublish = (SimulatedProcess.nowMillis() - startMillis) / 3.0;
-    double kbPerPublish = addAllocation("Allocated per process and publish, KB", allocated, 3.0 * size);
+    double kbPerPublish =
+        addAllocation("Allocated per process and publish, KB", allocated, 3.0 * size);
     profile("stop", "Publishes");
     add("Slowest heartbeat meanwhile, ms", (double) fleet.takeSlowestRenewalMillis());
     add("CPU per publish, ms", cpuPerPublish);
@@ -153,7 +154,9 @@ public final class FleetBench {
     double idleCores = idleCores();
     double idleKb = addAllocation("Allocated per process and idle 5 s, KB", allocated, size);
     if (subject != Subject.CONSUL) {
-      add("Allocated per process and publish above idle, KB", kbPerPublish - idleKb * millisPerPublish / IDLE_MILLIS);
+      add(
+          "Allocated per process and publish above idle, KB",
+          kbPerPublish - idleKb * millisPerPublish / IDLE_MILLIS);
     }
     profile("stop", "Idle");
     add("CPU per idle second, ms", idleCores * 1_000);
@@ -252,10 +255,10 @@ public final class FleetBench {
   private double addAllocation(String row, long bytesBefore, double divisor)
       throws IOException, InterruptedException {
     double kb = (allocatedBytes() - bytesBefore) / 1_000.0 / divisor;
- if (subject != Subject.CONSUL) {
- add(row, kb);
- }
- return kb;
+    if (subject != Subject.CONSUL) {
+      add(row, kb);
+    }
+    return kb;
   }
 
   /**

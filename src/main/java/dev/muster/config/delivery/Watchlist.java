@@ -1,14 +1,14 @@
 package dev.muster.config.delivery;
 
-import dev.muster.subscription.WatchTargets;
-import dev.muster.store.namespace.NamespaceNodes;
 import dev.muster.config.item.Configs;
 import dev.muster.config.rollout.Audience.Recipient;
 import dev.muster.config.rollout.Rollouts;
 import dev.muster.store.core.Node;
 import dev.muster.store.core.Path;
 import dev.muster.store.core.State;
+import dev.muster.store.namespace.NamespaceNodes;
 import dev.muster.store.watch.Changes;
+import dev.muster.subscription.WatchTargets;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
@@ -32,6 +32,7 @@ public final class Watchlist implements WatchTargets {
 
   private final String[] paths;
   private final long[] revisions;
+
   /** Whether both arrays came from earlier watchlists, and so cost no extra memory. */
   private final boolean isShared;
 
@@ -41,7 +42,7 @@ public final class Watchlist implements WatchTargets {
     this.paths = paths;
     this.revisions = revisions;
     this.isShared = isShared;
- this.namespaces = WatchTargets.super.namespaces();
+    this.namespaces = WatchTargets.super.namespaces();
   }
 
   /** An item that differs from the client's version. Its node is null if it does not exist. */
@@ -99,17 +100,17 @@ public final class Watchlist implements WatchTargets {
   }
 
   @Override
- public Object sharedPaths() {
-return paths;
+  public Object sharedPaths() {
+    return paths;
   }
 
   @Override
   public long bytes() {
     long bytes = 0;
- for (String path : paths) {
- bytes += ITEM_BYTES + path.length();
- }
- return bytes;
+    for (String path : paths) {
+      bytes += ITEM_BYTES + path.length();
+    }
+    return bytes;
   }
 
   @Override
@@ -167,7 +168,8 @@ return paths;
       Node selected =
           rollouts == null ? item : Rollouts.select(rollouts, name(path), item, recipient);
       if (revision(selected) != revisions[i]) {
-        found.add(new Difference(WatchTargets.namespaceOf(path), name(path), selected, selected != item));
+        found.add(
+            new Difference(WatchTargets.namespaceOf(path), name(path), selected, selected != item));
       }
     }
     found.sort(Comparator.comparingLong(Difference::revision));

@@ -1,6 +1,5 @@
 package dev.muster.service.config;
 
-import java.util.List;
 import dev.muster.config.application.process.Reading;
 import dev.muster.config.delivery.DeliveryRecorder;
 import dev.muster.config.delivery.SharedPaths;
@@ -19,6 +18,7 @@ import dev.muster.subscription.SubscriptionRegistry;
 import dev.muster.subscription.WatchKind;
 import dev.muster.subscription.WatchTargets;
 import jakarta.inject.Singleton;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.LongFunction;
 import org.jspecify.annotations.Nullable;
@@ -156,7 +156,8 @@ public class DeliveryTracker {
     }
     List<String> namespaces = targets.namespaces();
     boolean isKnown = namespaces.size() == 1 && processes.isKnown(call, namespaces.getFirst());
-    return registry.watchConfig(isKnown ? call.client() : names.watcher(call, namespaces), kind, view, targets);
+    return registry.watchConfig(
+        isKnown ? call.client() : names.watcher(call, namespaces), kind, view, targets);
   }
 
   /** Keeps a client's reports from expiring while its items do not change. */

@@ -48,12 +48,12 @@ public class ItemWatches {
   public final class Names implements Inputs {
     private final String namespace;
     private final Set<Long> keys;
- private final int hash;
+    private final int hash;
 
     private Names(String namespace, Stream<String> names) {
       this.namespace = namespace;
       this.keys = Set.copyOf(keys(namespace, Stream.concat(names, Stream.of(ALL)).toList()));
- this.hash = keys.hashCode();
+      this.hash = keys.hashCode();
     }
 
     /** Returns a revision after which none of them has changed on this node. */

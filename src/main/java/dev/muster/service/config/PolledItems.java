@@ -126,8 +126,6 @@ final class PolledItems implements StateQuery<Changes> {
     return call.caller().equals(authorized) && AccessNodes.revision(state) == authorizedRevision;
   }
 
-  
-
   /** Returns the roots of the watched namespaces that are labels. Their items have no events. */
   private List<Path> labels(State state) {
     return LabelView.isAnyNeeded(state)

@@ -1,12 +1,8 @@
 package dev.muster.service.config;
 
-import dev.muster.subscription.Client;
-import dev.muster.subscription.SubscriptionRegistry;
-import dev.muster.service.Caller;
-import dev.muster.config.ProcessNodes;
 import dev.muster.access.AccessNodes;
-import dev.muster.store.core.Tree;
 import dev.muster.access.permission.Verb;
+import dev.muster.config.ProcessNodes;
 import dev.muster.config.application.process.ContestedNames;
 import dev.muster.config.application.process.Credential;
 import dev.muster.config.application.process.ProcessLimits;
@@ -21,6 +17,7 @@ import dev.muster.config.rights.ProcessCredentials;
 import dev.muster.config.secret.TextCipher;
 import dev.muster.service.Addresses;
 import dev.muster.service.Call;
+import dev.muster.service.Caller;
 import dev.muster.service.Permission;
 import dev.muster.service.Policy;
 import dev.muster.service.config.denial.ProcessOwnership;
@@ -29,7 +26,9 @@ import dev.muster.store.core.Path;
 import dev.muster.store.core.State;
 import dev.muster.store.namespace.NamespaceNodes;
 import dev.muster.store.replicated.ReplicatedStore;
+import dev.muster.subscription.Client;
 import dev.muster.subscription.Protocols;
+import dev.muster.subscription.SubscriptionRegistry;
 import dev.muster.subscription.WatchTargets;
 import dev.muster.supervision.controller.CanarySeats;
 import io.quarkus.runtime.Startup;
@@ -61,7 +60,8 @@ public class ProcessTracker {
    *
    * @param revision the last change to the access data or to the namespace's process records
    */
-  private record Known(Caller caller, String namespace, long revision, Identity identity, Reading reading) {
+  private record Known(
+      Caller caller, String namespace, long revision, Identity identity, Reading reading) {
     boolean covers(Call call, Reading layers) {
       return caller.labels().equals(call.caller().labels())
           && reading.key().equals(layers.key())
@@ -75,9 +75,9 @@ public class ProcessTracker {
       ReplicatedStore store,
       TextCipher cipher,
       ProcessOwnership ownership,
- SubscriptionRegistry registry,
- Policy policy) {
- this.registry = registry;
+      SubscriptionRegistry registry,
+      Policy policy) {
+    this.registry = registry;
     this.recorder = recorder;
     this.seats = seats;
     this.store = store;
@@ -168,7 +168,9 @@ public class ProcessTracker {
 
   private long revisionOfChecks(String namespace) {
     State state = store.local();
-    return Math.max(AccessNodes.revision(state), state.tree().subtreeRevision(NamespaceNodes.processes(namespace)));
+    return Math.max(
+        AccessNodes.revision(state),
+        state.tree().subtreeRevision(NamespaceNodes.processes(namespace)));
   }
 
   /** A read that has not waited may be a script's, and then does not make its client a process. */
@@ -320,7 +322,10 @@ public class ProcessTracker {
   /** Returns the caller's client name, or null if it has none or uses that of another's process. */
   @Nullable String client(Call call, String namespace) {
     String client = call.caller().clientId();
-    return client != null && (isKnown(call, namespace) || ownership.speaksFor(call, namespace, client)) ? client : null;
+    return client != null
+            && (isKnown(call, namespace) || ownership.speaksFor(call, namespace, client))
+        ? client
+        : null;
   }
 
   /** Returns null if the caller is not a process, or not the one that it names. */

@@ -63,9 +63,9 @@ public final class BatchPoll {
     List<Outcome> outcomes = new ArrayList<>(watches.size());
     List<Uni<Void>> audits = new ArrayList<>();
     boolean hasSecret = request.hasRevealedSecret();
- for (Watch<byte[]> watch : watches) {
- hasSecret |= watch.hasResult() && watch.call.hasRevealedSecret();
- MusterException error = watch.error();
+    for (Watch<byte[]> watch : watches) {
+      hasSecret |= watch.hasResult() && watch.call.hasRevealedSecret();
+      MusterException error = watch.error();
       outcomes.add(new Outcome(error == null ? watch.result() : null, error));
       request.include(watch.call);
       ServiceOperation operation = watch.call.operation();

@@ -1,7 +1,5 @@
 package dev.muster.service.watch;
 
-import com.github.benmanes.caffeine.cache.Cache;
-import com.github.benmanes.caffeine.cache.Caffeine;
 import dev.muster.error.ErrorCode;
 import dev.muster.error.MusterException;
 import dev.muster.service.Call;
@@ -40,14 +38,14 @@ public class BlockingQueries {
   private final PollWorkers pollWorkers = new PollWorkers(POOL);
 
   private final WaitGroups groups;
-private final Map<EventLoop, LoopTasks> loopTasks = new ConcurrentHashMap<>();
+  private final Map<EventLoop, LoopTasks> loopTasks = new ConcurrentHashMap<>();
 
   public BlockingQueries(ReplicatedStore store, WaitingCalls waiting, Vertx vertx) {
     this.store = store;
     this.waiting = waiting;
     this.vertx = vertx;
     this.reads = new SharedReads(store);
- this.groups = new WaitGroups(store);
+    this.groups = new WaitGroups(store);
     this.builds = new SharedBuilds<>(store::local);
   }
 
@@ -179,10 +177,10 @@ private final Map<EventLoop, LoopTasks> loopTasks = new ConcurrentHashMap<>();
   }
 
   WaitGroups groups() {
- return groups;
- }
+    return groups;
+  }
 
-Executor tasksOf(EventLoop eventLoop) {
+  Executor tasksOf(EventLoop eventLoop) {
     return loopTasks.computeIfAbsent(
         eventLoop,
         loop ->

@@ -21,9 +21,9 @@ import org.jspecify.annotations.Nullable;
  * This node's shared {@link View}s and their encoded bodies, each within a memory budget.
  * Thread-safe.
  *
- * <p>A view without its body still tells a client that it is current.
- * The next client that needs the body builds it again. Concurrent misses each build it, so that an
- * event loop never waits for another thread; slow builds take turns in {@link SharedBuilds}.
+ * <p>A view without its body still tells a client that it is current. The next client that needs
+ * the body builds it again. Concurrent misses each build it, so that an event loop never waits for
+ * another thread; slow builds take turns in {@link SharedBuilds}.
  */
 @Singleton
 public class Views {

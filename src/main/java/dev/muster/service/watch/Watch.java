@@ -30,7 +30,7 @@ public final class Watch<T> {
   // The outcome of the latest comparison. The state is not kept, because it holds replaced data.
   private long revision = Versioned.NONE;
   private long version = Versioned.NONE;
-  
+
   private @Nullable Versioned<T> value;
   private @Nullable MusterException error;
 
@@ -213,7 +213,8 @@ public final class Watch<T> {
   /** Waits for a change after the latest comparison, unless the watch waits already. */
   void await(WaitGroups groups) {
     if (group == null) {
-      var inputs = new Inputs.All(point, existingDepth, query.dependencies(), query.furtherInputs());
+      var inputs =
+          new Inputs.All(point, existingDepth, query.dependencies(), query.furtherInputs());
       group = groups.join(this, inputs, revision);
     }
   }
@@ -230,8 +231,8 @@ public final class Watch<T> {
 
   private void leaveGroup() {
     if (group != null) {
- group.leave(this);
- group = null;
+      group.leave(this);
+      group = null;
     }
   }
 

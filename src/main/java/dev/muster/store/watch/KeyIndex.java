@@ -1,8 +1,6 @@
 package dev.muster.store.watch;
 
-import java.util.stream.Collectors;
 import dev.muster.store.core.Event;
-import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Iterator;
@@ -12,6 +10,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 
 /**
  * Remembers the last revision that touched each key, and wakes the watches of those keys. It serves
@@ -30,7 +29,7 @@ public final class KeyIndex {
 
   private final Map<Long, Set<Watch>> watchesByKey = new HashMap<>();
 
-/** The revision up to which changes may be forgotten. */
+  /** The revision up to which changes may be forgotten. */
   private long floor;
 
   public KeyIndex(Function<Event, Set<Long>> keysOf, int keysMax) {
@@ -56,17 +55,17 @@ public final class KeyIndex {
       return CompletableFuture.completedFuture(true);
     }
     var watch = new Watch(keys);
- keys.forEach(key -> watchesByKey.computeIfAbsent(key, first -> new HashSet<>(2)).add(watch));
+    keys.forEach(key -> watchesByKey.computeIfAbsent(key, first -> new HashSet<>(2)).add(watch));
     return watch;
   }
 
   public synchronized int waitingCount() {
     return allWatches().size();
- }
+  }
 
- private Set<Watch> allWatches() {
- return watchesByKey.values().stream().flatMap(Set::stream).collect(Collectors.toSet());
- }
+  private Set<Watch> allWatches() {
+    return watchesByKey.values().stream().flatMap(Set::stream).collect(Collectors.toSet());
+  }
 
   /** Records events, and adds the wake-ups that must run once their state is published. */
   public void append(List<Event> events, List<Runnable> wakeUps) {
@@ -104,7 +103,8 @@ public final class KeyIndex {
 
   private synchronized void unregister(Watch watch) {
     for (Long key : watch.keys) {
-      watchesByKey.computeIfPresent(key, (same, all) -> all.remove(watch) && all.isEmpty() ? null : all);
+      watchesByKey.computeIfPresent(
+          key, (same, all) -> all.remove(watch) && all.isEmpty() ? null : all);
     }
   }
 

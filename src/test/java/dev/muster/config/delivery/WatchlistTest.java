@@ -147,8 +147,7 @@ class WatchlistTest {
     Watchlist list = Watchlist.of(known);
     assertEquals(3, list.size());
     assertEquals(9, list.newestRevision());
-    assertEquals(
-        List.of(NamespaceNodes.configs("a"), NamespaceNodes.configs("b")), list.folders());
+    assertEquals(List.of(NamespaceNodes.configs("a"), NamespaceNodes.configs("b")), list.folders());
     assertEquals(List.copyOf(known.keySet()), list.items());
   }
 }

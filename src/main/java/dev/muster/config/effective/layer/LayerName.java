@@ -49,7 +49,7 @@ public record LayerName(String folder, String base) {
    */
   public List<String> filesIn(Node parent, List<String> extensions) {
     List<String> namesakes = namesakesIn(parent, '.');
-List<String> files = new ArrayList<>();
+    List<String> files = new ArrayList<>();
     for (String extension : extensions) {
       for (String file : namesakes) {
         if (extension.equalsIgnoreCase(file.substring(base.length() + 1))

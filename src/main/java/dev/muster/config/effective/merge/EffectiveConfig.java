@@ -75,7 +75,16 @@ public record EffectiveConfig(
               ? references.resolve(key, definition)
               : ReferenceResolver.Resolved.literal(definition);
       boolean isLiteral = resolved.keys().isEmpty() && resolved.value().equals(written.value());
-      settings.put(key, new Setting(new Property(key, resolved.value(), resolved.kind(), written.line(), written.column(), names.pathOf(key, definition)),
+      settings.put(
+          key,
+          new Setting(
+              new Property(
+                  key,
+                  resolved.value(),
+                  resolved.kind(),
+                  written.line(),
+                  written.column(),
+                  names.pathOf(key, definition)),
               layer,
               isLiteral ? null : written.value(),
               resolved.keys(),

@@ -1,6 +1,5 @@
 package dev.muster.config.effective.search;
 
-import java.util.Objects;
 import dev.muster.config.effective.layer.EffectiveException;
 import dev.muster.config.effective.layer.EffectiveLimits;
 import dev.muster.config.effective.layer.LayerName;
@@ -10,6 +9,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Predicate;

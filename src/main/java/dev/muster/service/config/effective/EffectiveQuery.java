@@ -236,7 +236,11 @@ final class EffectiveQuery<T> implements StateQuery<T> {
       DeliveryTracker tracker = node.tracker;
       subscription.open(() ->
           tracker.poll(
-              call, read.tracking().view(), query.client(), view.reading, view.watchlist(query.client().namespace(), tracker)));
+              call,
+              read.tracking().view(),
+              query.client(),
+              view.reading,
+              view.watchlist(query.client().namespace(), tracker)));
     }
     held = view;
     return Observation.unchanged(version);

@@ -19,7 +19,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -105,7 +104,7 @@ final class EffectiveView extends View {
     fingerprint = Sha256.hex(visible.fingerprint().getBytes(UTF_8));
     warning = searcher.query().client().warningAbout(visible);
     reading = Reading.ofEffective(searcher.query().client(), found.revisions());
-    }
+  }
 
   private void addRight(Verb verb, String namespace, String item, boolean isHeld) {
     rights.add(new Right(verb, Addresses.item(namespace, item), isHeld));

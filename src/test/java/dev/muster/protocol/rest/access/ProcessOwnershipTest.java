@@ -1,7 +1,5 @@
 package dev.muster.protocol.rest.access;
 
-import dev.muster.subscription.ClientIdentity;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.hamcrest.MatcherAssert.assertThat;
 import static org.hamcrest.Matchers.contains;
@@ -11,6 +9,7 @@ import static org.hamcrest.Matchers.hasItem;
 import static org.hamcrest.Matchers.not;
 import static org.hamcrest.Matchers.nullValue;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -24,6 +23,7 @@ import dev.muster.store.core.Change;
 import dev.muster.store.core.Command;
 import dev.muster.store.core.Path;
 import dev.muster.store.replicated.ReplicatedStore;
+import dev.muster.subscription.ClientIdentity;
 import dev.muster.subscription.SubscriptionRegistry;
 import io.quarkus.test.junit.QuarkusTest;
 import io.quarkus.test.junit.TestProfile;
