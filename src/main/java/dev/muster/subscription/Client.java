@@ -1,6 +1,6 @@
 package dev.muster.subscription;
 
-import dev.muster.subscription.ClientWatch.Key;
+import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -24,15 +24,15 @@ public final class Client {
   final ClientIdentity identity;
 
   /** The anonymous subscribers that are between two polls. */
-  final Map<Key, IdleSubscribers> idleSubscribers = HashMap.newHashMap(1);
+  final Map<ClientWatch.Key, IdleSubscribers> idleSubscribers = HashMap.newHashMap(1);
 
   /** No watch expires before this time, so the sweep skips the client without locking it. */
   volatile long sweepAtMillis = Long.MAX_VALUE;
 
   /** Of the watches with one key, the open ones come first, and the last to have ended is last. */
-  private final Map<Key, SequencedSet<ClientWatch>> watches = HashMap.newHashMap(2);
+  private final Map<ClientWatch.Key, SequencedSet<ClientWatch>> watches = HashMap.newHashMap(2);
 
-  private final int[] countByRole = new int[Role.values().length];
+  private final Map<Role, Integer> countByRole = new EnumMap<>(Role.class);
   private volatile @Nullable Object attachment;
 
   Client(ClientTable table, ClientIdentity identity) {
@@ -51,7 +51,7 @@ public final class Client {
   }
 
   /** Returns the watch with a key that was last to end, or else an open one, or else null. */
-  @Nullable ClientWatch find(Key key) {
+  @Nullable ClientWatch find(ClientWatch.Key key) {
     SequencedSet<ClientWatch> same = watches.get(key);
     return same == null ? null : same.getLast();
   }
@@ -61,7 +61,7 @@ public final class Client {
   }
 
   int count(Role role) {
-    return countByRole[role.ordinal()];
+    return countByRole.getOrDefault(role, 0);
   }
 
   boolean isEmpty() {
@@ -70,7 +70,7 @@ public final class Client {
 
   void add(ClientWatch watch) {
     watches.computeIfAbsent(watch.key, key -> LinkedHashSet.newLinkedHashSet(1)).add(watch);
-    countByRole[watch.key.role().ordinal()]++;
+    countByRole.merge(watch.key.role(), 1, Integer::sum);
   }
 
   /** Puts a watch in its place for {@link #find} and for the sweep, after a change. */
@@ -88,7 +88,7 @@ public final class Client {
   void remove(ClientWatch watch) {
     watches.computeIfPresent(
         watch.key, (key, same) -> same.remove(watch) && same.isEmpty() ? null : same);
-    countByRole[watch.key.role().ordinal()]--;
+    countByRole.merge(watch.key.role(), -1, Integer::sum);
     table.release(watch);
     watch.removed();
   }

@@ -4,7 +4,6 @@ import dev.muster.concurrent.Scheduler;
 import dev.muster.store.core.Path;
 import dev.muster.store.replicated.ReplicatedStore;
 import dev.muster.subscription.ClientSummary.TargetType;
-import dev.muster.subscription.ClientWatch.Key;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Collection;
@@ -107,7 +106,8 @@ public final class SubscriptionRegistry implements AutoCloseable {
       @Nullable Long clientRevision) {
     String shortQuery = ClientIdentity.shorten(query);
     var key =
-        new Key(Role.SUBSCRIBER, TargetType.SERVICE, service.toString(), kind, shortQuery, null);
+        new ClientWatch.Key(
+            Role.SUBSCRIBER, TargetType.SERVICE, service.toString(), kind, shortQuery, null);
     long revision = clientRevision == null ? SubscriberStatus.NONE : clientRevision;
     return table.open(identity, client -> Subscriber.subscribe(client, identity, key, revision));
   }
@@ -137,7 +137,7 @@ public final class SubscriptionRegistry implements AutoCloseable {
 
   private Subscription read(
       ClientIdentity identity, Role role, TargetType type, String path, WatchKind kind) {
-    var key = new Key(role, type, path, WatchKind.READ, "", identity);
+    var key = new ClientWatch.Key(role, type, path, WatchKind.READ, "", identity);
     return table.open(identity, client -> Reader.read(client, identity, key, kind));
   }
 

@@ -103,7 +103,6 @@ final class Fleet implements AutoCloseable {
     events.merge(event, 1L, Long::sum);
   }
 
-  /** Returns the latch that each process counts down when it gets a version of the shared file. */
   /**
    * All processes register before any watches, so only an expired lease is an unexpected change.
    */
@@ -116,6 +115,7 @@ final class Fleet implements AutoCloseable {
     }
   }
 
+  /** Returns the latch that each process counts down when it gets a version of the shared file. */
   CountDownLatch delivery(int version) {
     return delivery(version, processes.size());
   }

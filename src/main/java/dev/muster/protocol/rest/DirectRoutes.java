@@ -60,7 +60,6 @@ class DirectRoutes {
   private static final String REVISION = "revision=";
 
   private static final Predicate<String> NO_QUERY = String::isEmpty;
-  private static final Predicate<String> ANY_QUERY = query -> true;
   private static final Predicate<String> READ_QUERY =
       Set.of("", CONSISTENCY + "local", CONSISTENCY + "linearizable")::contains;
 
@@ -156,7 +155,7 @@ class DirectRoutes {
             json(
                 restarts.consent(
                     in.namespace(), in.name(in.path.size() - 1), in.body(RestartConsent.class))));
-    add(effective, "get", ANY_QUERY, in -> onEventLoop(watchable.get(in.request.uri())));
+    add(effective, "get", _ -> true, in -> onEventLoop(watchable.get(in.request.uri())));
     add(
         items,
         "get",

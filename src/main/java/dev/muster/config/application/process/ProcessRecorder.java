@@ -199,8 +199,9 @@ public final class ProcessRecorder implements AutoCloseable {
 
   /** Passes on and forgets the namespace and the name of each record that has been heard of. */
   void takeHeard(BiConsumer<String, String> action) {
-    for (Heard each : heard) {
-      heard.remove(each);
+    for (var iterator = heard.iterator(); iterator.hasNext(); ) {
+      Heard each = iterator.next();
+      iterator.remove();
       action.accept(each.namespace, ProcessNodes.name(each.client, each.application));
     }
   }
