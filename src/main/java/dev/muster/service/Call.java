@@ -126,8 +126,8 @@ public final class Call {
   }
 
   /**
-   * Returns whether the caller is evidently a person. A caller can hide that, so it may only decide
-   * whether a repetition is audited too.
+   * Returns whether the caller is evidently a person. A caller can hide that, so no access may
+   * depend on it.
    */
   boolean isInteractive() {
     Caller current = caller;

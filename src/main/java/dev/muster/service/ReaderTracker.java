@@ -63,7 +63,10 @@ public class ReaderTracker {
   public <T> Uni<Versioned<T>> trackInstances(
       Call call, String path, boolean waits, Supplier<Uni<Versioned<T>>> read) {
     if (!isTracked(call)) {
-      registry.recordLookup(call.client(), path);
+      // An operator who looks at a service does not depend on it.
+      if (!call.isInteractive()) {
+        registry.recordLookup(call.client(), path);
+      }
       return read.get();
     }
     // A drain that starts while the response is built must already find the client.
