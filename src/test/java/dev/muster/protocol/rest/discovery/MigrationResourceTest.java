@@ -142,6 +142,18 @@ class MigrationResourceTest extends LongPollTestBase {
     given().get(Http.API + "/namespaces/missing/migration").then().statusCode(404);
   }
 
+  @Test
+  void countsAProgramsPlainLookupButNotAnOperators() {
+    registerWithConsul("Go-http-client/1.1");
+    String instances = api + "/services/payment/instances";
+
+    as("muster-cli").get(instances).then().statusCode(200);
+    migration("").body("services.consumersTotal", contains(0));
+
+    as("curl/8").get(instances).then().statusCode(200);
+    migration("").body("services.consumersTotal", contains(1));
+  }
+
   private ValidatableResponse migration(String query) {
     return given().get(api + "/migration" + query).then();
   }
