@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ForkJoinPool;
 import java.util.concurrent.TimeUnit;
 import java.util.function.IntFunction;
 import java.util.regex.Pattern;
@@ -69,6 +70,8 @@ final class FleetWorkload {
             .version(HttpClient.Version.HTTP_1_1)
             .proxy(HttpClient.Builder.NO_PROXY)
             .sslContext(tls)
+            // The default executor would start a thread for each handshake.
+            .executor(ForkJoinPool.commonPool())
             .build();
     this.adminToken = adminToken;
     this.name = name;
