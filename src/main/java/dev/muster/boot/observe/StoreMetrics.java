@@ -1,5 +1,6 @@
 package dev.muster.boot.observe;
 
+import dev.muster.service.watch.BlockingQueries;
 import dev.muster.store.replicated.ClusterStatus;
 import dev.muster.store.replicated.ReplicatedStore;
 import io.micrometer.core.instrument.Gauge;
@@ -10,7 +11,9 @@ import io.quarkus.runtime.Startup;
 import io.quarkus.runtime.StartupEvent;
 import io.vertx.core.Vertx;
 import jakarta.enterprise.event.Observes;
+import jakarta.inject.Inject;
 import jakarta.inject.Singleton;
+import java.util.function.IntSupplier;
 import java.util.function.ToDoubleFunction;
 
 /** Exports gauges that read the replicated store when they are scraped. */
@@ -23,7 +26,12 @@ public class StoreMetrics {
   private final ReplicatedStore store;
   private final MultiGauge memberLag;
 
-  StoreMetrics(MeterRegistry registry, ReplicatedStore store) {
+  @Inject
+  StoreMetrics(MeterRegistry registry, ReplicatedStore store, BlockingQueries queries) {
+    this(registry, store, queries::sharedWatches);
+  }
+
+  StoreMetrics(MeterRegistry registry, ReplicatedStore store, IntSupplier sharedWatches) {
     this.registry = registry;
     this.store = store;
     gauge("muster.revision", "Current store revision", source -> source.local().revision());
@@ -71,7 +79,7 @@ public class StoreMetrics {
     gauge(
         "muster.watchers.parked",
         "Long polls, streams and other watchers waiting on this node",
-        ReplicatedStore::waitingWatches);
+        source -> source.waitingWatches() + sharedWatches.getAsInt());
     gauge("muster.log.bytes", "Size of the Raft log", source -> source.status().logBytes());
     gauge(
         "muster.snapshot.bytes",

@@ -176,6 +176,11 @@ public class BlockingQueries {
         .header("Retry-After", "1");
   }
 
+  /** Returns how many waits the store does not count, because they share another poll's watch. */
+  public int sharedWatches() {
+    return groups.sharedWatches();
+  }
+
   WaitGroups groups() {
     return groups;
   }

@@ -43,6 +43,10 @@ public final class Trigger extends TrackedFuture<Boolean> {
         });
   }
 
+  synchronized int pendingWatches() {
+    return (int) watches.stream().filter(watch -> !watch.isDone()).count();
+  }
+
   private <V> void follow(CompletableFuture<V> watch, Consumer<V> handler) {
     synchronized (this) {
       watches.removeIf(CompletableFuture::isDone);

@@ -45,6 +45,10 @@ final class WaitGroups {
       trigger.cancel(false);
     }
 
+    private synchronized int followers() {
+      return hasEnded ? 0 : members.size() - 1;
+    }
+
     /** Returns false if the group has ended before. */
     private synchronized boolean end() {
       boolean wasOpen = !hasEnded;
@@ -64,6 +68,12 @@ final class WaitGroups {
 
   WaitGroups(ReplicatedStore store) {
     this.store = store;
+  }
+
+  int sharedWatches() {
+    return groups.values().stream()
+        .mapToInt(group -> group.followers() * group.trigger.pendingWatches())
+        .sum();
   }
 
   /** Wakes a watch once, when its inputs may have changed after a revision. */

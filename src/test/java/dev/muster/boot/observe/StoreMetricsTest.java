@@ -64,7 +64,7 @@ class StoreMetricsTest {
 
   @Test
   void gaugesReflectState() {
-    var unused = new StoreMetrics(registry, store);
+    var unused = new StoreMetrics(registry, store, () -> 0);
     assertEquals(0, gauge("muster.revision"));
     assertEquals(1, gauge("muster.tree.nodes"), "the root");
     double emptyBytes = gauge("muster.tree.bytes");
@@ -90,7 +90,7 @@ class StoreMetricsTest {
 
   @Test
   void gaugesReflectClusterStatus() {
-    var unused = new StoreMetrics(registry, store);
+    var unused = new StoreMetrics(registry, store, () -> 0);
     assertEquals(0, gauge("muster.leader"));
     assertEquals(0, gauge("muster.ready"));
     assertEquals(70, gauge("muster.committed"));
@@ -106,12 +106,12 @@ class StoreMetricsTest {
 
   @Test
   void reportsClockLagOnlyWhenBehind() {
-    var unused = new StoreMetrics(registry, store);
+    var unused = new StoreMetrics(registry, store, () -> 0);
     assertEquals(0, gauge("muster.clock.behind.seconds"), "the clock is ahead of an empty state");
     try (LocalStore ahead =
         new LocalStore(() -> System.currentTimeMillis() + 600_000, Runnable::run)) {
       SimpleMeterRegistry otherRegistry = new SimpleMeterRegistry();
-      var unusedToo = new StoreMetrics(otherRegistry, new StubStatusStore(ahead));
+      var unusedToo = new StoreMetrics(otherRegistry, new StubStatusStore(ahead), () -> 0);
       var done = ahead.submit(new Command.SetDataBudget(2 << 20));
       assertTrue(done.isDone());
       double behind = otherRegistry.get("muster.clock.behind.seconds").gauge().value();
@@ -149,7 +149,7 @@ class StoreMetricsTest {
   }
 
   private void register(MeterRegistry target) {
-    var unused = new StoreMetrics(target, store);
+    var unused = new StoreMetrics(target, store, () -> 0);
     CommandMetrics commands = new CommandMetrics(target);
     commands.onReply(new Command.SetDataBudget(1), new Reply.Done(1, List.of()), 1);
     commands.onUnavailable(Outcome.UNKNOWN);

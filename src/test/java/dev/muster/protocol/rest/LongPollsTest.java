@@ -12,7 +12,9 @@ import dev.muster.store.core.Bytes;
 import dev.muster.store.core.Change;
 import dev.muster.store.core.Command;
 import dev.muster.store.core.Reply;
+import io.micrometer.core.instrument.MeterRegistry;
 import io.quarkus.test.junit.QuarkusTest;
+import jakarta.inject.Inject;
 import java.io.IOException;
 import java.net.Socket;
 import java.net.http.HttpResponse;
@@ -28,6 +30,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 @QuarkusTest
 class LongPollsTest extends LongPollTestBase {
+  @Inject MeterRegistry meters;
+
   private static CompletableFuture<HttpResponse<String>> poll(
       String path, long revision, int seconds) {
     return Http.getAsync(
@@ -121,14 +125,20 @@ class LongPollsTest extends LongPollTestBase {
         Stream.generate(() -> poll(Http.itemPath(namespace, "x"), revision, 50)).limit(5).toList();
     awaitWaitingCalls(6);
     assertEquals(2, store.waitingWatches(), "the item and its rollout");
+    Await.until("the metric counts both for each poll", () -> parkedWatchers() == 12);
 
     first.cancel(true);
     awaitWaitingCalls(5);
+    Await.until("the metric counts one poll less", () -> parkedWatchers() == 10);
     Http.put(namespace, "x", "two");
 
     for (var poll : others) {
       assertEquals("two", await(poll).body());
     }
+  }
+
+  private double parkedWatchers() {
+    return meters.get("muster.watchers.parked").gauge().value();
   }
 
   @Test
