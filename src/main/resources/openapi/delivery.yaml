@@ -266,6 +266,7 @@ ReportsBody:
 
 ItemReport:
   failed: The reason the content could not be applied; omit it to report success
+  failedStart: The failure is that the application could not start, for which the content may or may not be the cause. Requires `failed`
   restart: The content is valid, but takes effect at the client's next restart
   overridden: The content is valid, but the client has a higher source for a key that it changes. `failed` and `restart` take precedence
   buildOnly: All keys that need a restart also need a new build, so a restart alone applies nothing. Like `buildKeys`, it requires `restart`

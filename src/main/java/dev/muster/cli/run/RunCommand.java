@@ -33,7 +33,7 @@ public final class RunCommand implements Callable<Integer> {
   private final Terminal terminal;
 
   /** The variables with which starts have failed since the last permit, and how. */
-  private final Map<Map<String, String>, String> failures = new HashMap<>();
+  private final Map<Map<String, String>, RunFailure> failures = new HashMap<>();
 
   /** The last values that ran. */
   private @Nullable RunValues proven;
@@ -140,9 +140,9 @@ public final class RunCommand implements Callable<Integer> {
       client.close();
       client.attempt(PROTECTION, protection);
     }
-    String failure = outcome.failure();
+    RunFailure failure = outcome.failure();
     if (failure != null) {
-      client.note(failure);
+      client.note(failure.reason());
       failures.put(values.variables(), failure);
       if (values == served) {
         reportFailure(client, values, failure);
@@ -171,11 +171,13 @@ public final class RunCommand implements Callable<Integer> {
     if (served == null) {
       return Objects.requireNonNull(proven);
     }
-    String problem = served.problem() != null ? served.problem() : failures.get(served.variables());
+    RunFailure earlier = failures.get(served.variables());
+    String problem =
+        served.problem() == null && earlier != null ? earlier.reason() : served.problem();
     if (problem == null) {
       return served;
     } else if (proven == null || !options.restarts) {
-      reportFailure(client, served, RunWatch.UNUSABLE);
+      reportFailure(client, served, RunFailure.UNUSABLE);
       throw new CliException(problem);
     }
     client.note(
@@ -184,9 +186,9 @@ public final class RunCommand implements Callable<Integer> {
     return proven;
   }
 
-  private void reportFailure(RunClient client, RunValues values, String reason) {
+  private void reportFailure(RunClient client, RunValues values, RunFailure failure) {
     client.attempt(
-        "report", () -> client.report(values, RunReport.ofFailure(values, proven, reason)));
+        "report", () -> client.report(values, RunReport.ofFailure(values, proven, failure)));
   }
 
   /** A canary stays out of the cache, where it would outlast its rollout and reach other copies. */

@@ -10,9 +10,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Supervises one start of a program. Requests to Muster run on other threads until it ends. */
 final class RunProcess {
-  /** The server recognizes a failed start by these words. */
-  private static final String FAILED_START = "The application failed to start: ";
-
   /**
    * How long a program must be healthy on new values before a crash is no longer blamed on them.
    */
@@ -41,7 +38,7 @@ final class RunProcess {
    *
    * @param failure null unless the values may be the cause
    */
-  record Outcome(int exitCode, boolean isRestart, @Nullable String failure) {}
+  record Outcome(int exitCode, boolean isRestart, @Nullable RunFailure failure) {}
 
   /**
    * Prepares a start.
@@ -88,9 +85,9 @@ final class RunProcess {
     try {
       child = signals.start(builder);
     } catch (IOException e) {
-      return new Outcome(1, false, FAILED_START + e.getMessage() + ".");
+      return new Outcome(1, false, RunFailure.ofStart(e.getMessage() + "."));
     }
-    String failure;
+    RunFailure failure;
     try {
       watch.start();
       health.start();
@@ -114,7 +111,7 @@ final class RunProcess {
    * Waits until the program has exited or must stop. Returns how it has failed on its values, if
    * so.
    */
-  private @Nullable String supervise(ChildProcess child) throws InterruptedException {
+  private @Nullable RunFailure supervise(ChildProcess child) throws InterruptedException {
     long unhealthyNanos = System.nanoTime();
     long deadline = unhealthyNanos + TimeUnit.SECONDS.toNanos(options.startSeconds);
     for (long tick = 0; !child.awaitExit(TICK); tick++) {
@@ -130,13 +127,14 @@ final class RunProcess {
       }
       unhealthyNanos = System.nanoTime();
       if (!isUp && !isOverdue && options.hasHealthCheck() && unhealthyNanos - deadline >= 0) {
-        String failure =
-            FAILED_START + "it was not healthy within " + options.startSeconds + " s. " + unhealthy;
+        var failure =
+            RunFailure.ofStart(
+                "it was not healthy within " + options.startSeconds + " s. " + unhealthy);
         if (isOnProbation) {
           return failure;
         }
         isOverdue = true;
-        client.note(failure);
+        client.note(failure.reason());
         watch.markOverdue(failure);
       }
     }
@@ -155,9 +153,11 @@ final class RunProcess {
     }
   }
 
-  private @Nullable String judgeExit(int code) {
+  private @Nullable RunFailure judgeExit(int code) {
     if (isUp) {
-      return isOnProbation ? "The program exited with " + code + " soon after its start." : null;
+      return isOnProbation
+          ? new RunFailure("The program exited with " + code + " soon after its start.", false)
+          : null;
     }
     if (code == 0 && !options.restarts) {
       onProven.accept(watch.inUse());
@@ -166,7 +166,7 @@ final class RunProcess {
     // A short job fails for many reasons, so it can only count against a canary.
     boolean isService = options.restarts || options.hasHealthCheck();
     return isService || watch.running.response().isCanary()
-        ? FAILED_START + "it exited with " + code + "."
+        ? RunFailure.ofStart("it exited with " + code + ".")
         : null;
   }
 }

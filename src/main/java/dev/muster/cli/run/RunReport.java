@@ -1,5 +1,6 @@
 package dev.muster.cli.run;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -14,6 +15,7 @@ record RunReport(
     String name,
     long revision,
     @Nullable String failed,
+    @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean failedStart,
     boolean restart,
     boolean overridden,
     List<String> restartKeys,
@@ -22,7 +24,7 @@ record RunReport(
   private static final int KEYS_MAX = 100;
 
   /** Reports a failure on the items that differ from a version that ran, or else on all items. */
-  static List<RunReport> ofFailure(RunValues failed, @Nullable RunValues good, String reason) {
+  static List<RunReport> ofFailure(RunValues failed, @Nullable RunValues good, RunFailure failure) {
     Map<String, Long> revisions = failed.response().revisions();
     if (good != null && !failed.hasVariablesOf(good)) {
       revisions.keySet().retainAll(suspects(good, failed));
@@ -30,7 +32,14 @@ record RunReport(
     return revisions.entrySet().stream()
         .map(item ->
             new RunReport(
-                item.getKey(), item.getValue(), reason, false, false, List.of(), List.of()))
+                item.getKey(),
+                item.getValue(),
+                failure.reason(),
+                failure.isFailedStart(),
+                false,
+                false,
+                List.of(),
+                List.of()))
         .toList();
   }
 
@@ -54,6 +63,7 @@ record RunReport(
                   item,
                   revision,
                   null,
+                  false,
                   !pending.isEmpty(),
                   overridden.stream().anyMatch(Use::isChanged),
                   names(pending),

@@ -12,9 +12,8 @@ import org.jspecify.annotations.Nullable;
 /** Follows the configuration that a running program is served, and reports what it uses. */
 final class RunWatch {
   /** The cause may name the keys of a secret item, so it is not part of the report. */
-  static final String UNUSABLE = "The configuration cannot be passed as environment variables.";
-
   private final RunClient client;
+
   final RunValues running;
 
   /** Null after a start from the cache, until Muster responds. */
@@ -24,7 +23,7 @@ final class RunWatch {
   private volatile RunValues inUse;
 
   /** Why the program has failed with the served variables, if it has. */
-  private @Nullable String failure;
+  private @Nullable RunFailure failure;
 
   private boolean isUp;
   private volatile boolean losesKeys;
@@ -37,7 +36,10 @@ final class RunWatch {
   private boolean needsRead;
 
   RunWatch(
-      RunClient client, RunValues running, @Nullable RunValues served, @Nullable String failure) {
+      RunClient client,
+      RunValues running,
+      @Nullable RunValues served,
+      @Nullable RunFailure failure) {
     this.client = client;
     this.running = running;
     this.inUse = running;
@@ -81,8 +83,8 @@ final class RunWatch {
    * Notes that the program does not start. If it runs older values in place of the served ones,
    * this clears those of the blame.
    */
-  synchronized void markOverdue(String reason) {
-    failure = running.hasVariablesOf(served) ? reason : null;
+  synchronized void markOverdue(RunFailure overdue) {
+    failure = running.hasVariablesOf(served) ? overdue : null;
     needsReport.set(true);
   }
 
@@ -133,9 +135,9 @@ final class RunWatch {
     RunReport.of(running, values).stream()
         .filter(each -> isUp || each.restart())
         .forEach(each -> byItem.put(each.name(), each));
-    String reason = values.problem() == null ? failure : UNUSABLE;
-    if (reason != null) {
-      RunReport.ofFailure(values, inUse, reason).forEach(each -> byItem.put(each.name(), each));
+    RunFailure reported = values.problem() == null ? failure : RunFailure.UNUSABLE;
+    if (reported != null) {
+      RunReport.ofFailure(values, inUse, reported).forEach(each -> byItem.put(each.name(), each));
     }
     return List.copyOf(byItem.values());
   }

@@ -85,7 +85,9 @@ public final class Deliveries {
     /** The process could not start. The content may or may not be the cause. */
     FAILED_START;
 
-    /** How Muster's own clients begin the report of a start that has failed for any reason. */
+    /**
+     * Marks a failed start in a report without {@code failedStart}, as 0.10.0's clients send it.
+     */
     private static final String FAILED_START_PREFIX = "The application failed to start";
 
     private static FailureKind of(Result result, String failure) {
@@ -187,6 +189,11 @@ public final class Deliveries {
           result == Result.FAILED ? detail : "",
           result == Result.FAILED ? UnusedKeys.NONE : UnusedKeys.parse(detail),
           Long.parseLong(line, timeAt, resultAt - 1, 10));
+    }
+
+    DeliveryRecord asFailedStart() {
+      return new DeliveryRecord(
+          client, revision, result, FailureKind.FAILED_START, failure, keys, millis);
     }
 
     DeliveryRecord withKeys(UnusedKeys others) {

@@ -259,6 +259,15 @@ public final class DeliveryRecorder implements AutoCloseable {
   }
 
   /**
+   * Records that a client could not start with a revision. Completes like {@link #recordReport}.
+   */
+  public CompletableFuture<WriteResult> recordFailedStart(
+      String namespace, String item, String client, long revision, String reason) {
+    var report = DeliveryRecord.of(client, revision, reason, clock.millis());
+    return record(new Item(namespace, item), report.asFailedStart());
+  }
+
+  /**
    * Records a client's report that a revision is valid, with the keys that it does not use.
    * Completes like {@link #recordReport}.
    */

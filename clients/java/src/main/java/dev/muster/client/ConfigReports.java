@@ -258,7 +258,7 @@ final class ConfigReports {
 
   private Call toCall(List<Report> reports) {
     Report first = reports.get(0);
-    if (reports.size() == 1 && !first.verdict.hasKeys()) {
+    if (reports.size() == 1 && !first.verdict.needsBody()) {
       String path =
           ApiPaths.report(
               context.namespace(),

@@ -426,7 +426,7 @@ final class EffectiveWatcher implements EffectiveWatch {
     var unused =
         started.whenComplete((done, failure) -> {
           if (failure instanceof ConfigRejectedException) {
-            Verdict verdict = Verdict.failed(String.valueOf(failure.getMessage()));
+            Verdict verdict = Verdict.failedStart(String.valueOf(failure.getMessage()));
             for (Layer layer : version.config().layers()) {
               reports.report(
                   this, version.raw().cluster(), layer.item(), layer.revision(), verdict);

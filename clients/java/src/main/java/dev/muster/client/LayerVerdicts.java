@@ -157,6 +157,7 @@ final class LayerVerdicts {
     List<String> build = restart.stream().filter(latest.unused.build()::contains).toList();
     return new Verdict(
         null,
+        false,
         !restart.isEmpty(),
         overridden.stream().anyMatch(isChanged),
         !build.isEmpty() && build.equals(restart),

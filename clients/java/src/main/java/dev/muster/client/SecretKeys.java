@@ -36,6 +36,7 @@ final class SecretKeys {
   Verdict removeFrom(Verdict verdict) {
     return new Verdict(
         verdict.failure(),
+        verdict.isFailedStart(),
         verdict.needsRestart(),
         verdict.isOverridden(),
         verdict.isBuildOnly(),

@@ -12,12 +12,14 @@ import org.jspecify.annotations.Nullable;
  * What a client reports about one revision of an item.
  *
  * @param failure null if the revision is valid
+ * @param isFailedStart whether the failure is that the application could not start
  * @param isOverridden whether the revision changed one of the overridden keys
  * @param isBuildOnly whether all keys that need a restart also need a build
  * @param buildKeys those of the restart keys that only a build applies
  */
 record Verdict(
     @Nullable String failure,
+    boolean isFailedStart,
     boolean needsRestart,
     boolean isOverridden,
     boolean isBuildOnly,
@@ -25,7 +27,7 @@ record Verdict(
     List<String> overriddenKeys,
     List<String> buildKeys,
     List<UnreadKey> unreadKeys) {
-  static final Verdict APPLIED = withoutKeys(null);
+  static final Verdict APPLIED = withoutKeys(null, false);
 
   /** Stands for the keys that are missing from a list. */
   static final String MORE = "…";
@@ -44,12 +46,20 @@ record Verdict(
   }
 
   static Verdict failed(String reason) {
-    String text = Texts.truncate(reason.isBlank() ? "Rejected" : reason, Limits.OUTPUT_BYTES_MAX);
-    return withoutKeys(text);
+    return withoutKeys(shortened(reason), false);
   }
 
-  private static Verdict withoutKeys(@Nullable String failure) {
-    return new Verdict(failure, false, false, false, List.of(), List.of(), List.of(), List.of());
+  static Verdict failedStart(String reason) {
+    return withoutKeys(shortened(reason), true);
+  }
+
+  private static String shortened(String reason) {
+    return Texts.truncate(reason.isBlank() ? "Rejected" : reason, Limits.OUTPUT_BYTES_MAX);
+  }
+
+  private static Verdict withoutKeys(@Nullable String failure, boolean isFailedStart) {
+    return new Verdict(
+        failure, isFailedStart, false, false, false, List.of(), List.of(), List.of(), List.of());
   }
 
   /** Ranks a failure above a needed restart, and that above success, which is 0. */
@@ -58,15 +68,16 @@ record Verdict(
   }
 
   /** Returns whether its report says more than the result, and so needs a JSON body. */
-  boolean hasKeys() {
-    return isOverridden
+  boolean needsBody() {
+    return isFailedStart
+        || isOverridden
         || !Stream.of(restartKeys, overriddenKeys, buildKeys, unreadKeys).allMatch(List::isEmpty);
   }
 
   /** Returns the members of a JSON report, each after a comma. */
   String toJson() {
     if (failure != null) {
-      return ",\"failed\":" + Json.quote(failure);
+      return ",\"failed\":" + Json.quote(failure) + (isFailedStart ? ",\"failedStart\":true" : "");
     }
     return (needsRestart ? ",\"restart\":true" : "")
         + (isOverridden ? ",\"overridden\":true" : "")

@@ -276,6 +276,37 @@ class EffectiveWatchTest extends ClientFixture {
   }
 
   @Test
+  void reportsAFailedStartAsSuchWhateverItsMessage() throws Exception {
+    var start = new CompletableFuture<Void>();
+    EffectiveWatch watch =
+        client.applyEffective(
+            EffectiveQuery.ofApp("cart"),
+            new ConfigApplier() {
+              @Override
+              public Set<String> apply(EffectiveConfig config) {
+                return Set.of();
+              }
+
+              @Override
+              public CompletionStage<?> started() {
+                return start;
+              }
+            });
+    respond(null, version(9, 9, "4"));
+    watch.ready().get();
+
+    // This waits until the report has been sent.
+    var failed =
+        CompletableFuture.runAsync(
+            () -> start.completeExceptionally(new ConfigRejectedException("Kein Pool")));
+
+    server.respondTo(
+        request -> request.body().contains("\"failed\":\"Kein Pool\",\"failedStart\":true"),
+        FakeServer.json(200, 9, "{\"rejected\":[]}"));
+    failed.get();
+  }
+
+  @Test
   void repeatsARejectedReportOnlyIfThatCanHelp() throws Exception {
     client.applyEffective(EffectiveQuery.ofApp("cart"), config -> Set.of("retries"));
     respond(null, version(7, 7, "3"));

@@ -75,6 +75,6 @@ public class AppliedHeader {
         new ItemKey(fields[0], String.join("/", RequestPath.parse("/" + fields[1]).segments()));
     Call call = HttpCalls.call(context).copy().fromClient(client, Map.of());
     return reports.report(
-        call, client, new ReportService.Report(key, revision, false, null, UnusedKeys.NONE));
+        call, client, new ReportService.Report(key, revision, false, null, false, UnusedKeys.NONE));
   }
 }

@@ -1,6 +1,7 @@
 package dev.muster.service.config.delivery;
 
 import dev.muster.access.permission.Verb;
+import dev.muster.config.WriteResult;
 import dev.muster.config.delivery.Deliveries;
 import dev.muster.config.delivery.Deliveries.DeliveryRecord;
 import dev.muster.config.delivery.Deliveries.Recipient;
@@ -45,6 +46,7 @@ import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -83,6 +85,7 @@ public class ReportService {
       long revision,
       boolean needsRestart,
       @Nullable String failure,
+      boolean isFailedStart,
       UnusedKeys keys) {}
 
   /** The result of several reports. Those that are not listed have been recorded. */
@@ -182,16 +185,7 @@ public class ReportService {
         .submit(
             () -> {
               ownership.require(call, key.namespace(), client);
-              return report.failure == null
-                  ? deliveries.recordValid(
-                      key.namespace(),
-                      key.name(),
-                      client,
-                      revision,
-                      report.needsRestart,
-                      report.keys)
-                  : deliveries.recordReport(
-                      key.namespace(), key.name(), client, revision, report.failure);
+              return record(client, report);
             },
             outcome -> {
               long written = WriteResults.written(outcome).revision();
@@ -199,6 +193,18 @@ public class ReportService {
               return Versioned.at(
                   written, new ReportRecorded(key.name(), client, revision, warnings(report)));
             });
+  }
+
+  private CompletableFuture<WriteResult> record(String client, Report report) {
+    String namespace = report.key.namespace();
+    String item = report.key.name();
+    if (report.failure == null) {
+      return deliveries.recordValid(
+          namespace, item, client, report.revision, report.needsRestart, report.keys);
+    }
+    return report.isFailedStart
+        ? deliveries.recordFailedStart(namespace, item, client, report.revision, report.failure)
+        : deliveries.recordReport(namespace, item, client, report.revision, report.failure);
   }
 
   /**

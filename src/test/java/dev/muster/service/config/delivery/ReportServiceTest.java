@@ -51,14 +51,16 @@ class ReportServiceTest {
 
   @ParameterizedTest
   @CsvSource({
-    "false, The application failed to start: hunter2, FAILED_START",
-    "true, The application failed to start: hunter2, FAILED_START",
-    "false, hunter2 is too short, REJECTED",
-    "true, hunter2 is too short, REJECTED"
+    "false, true, hunter2 startet nicht, FAILED_START",
+    "true, true, hunter2 startet nicht, FAILED_START",
+    "false, false, The application failed to start: hunter2, FAILED_START",
+    "true, false, The application failed to start: hunter2, FAILED_START",
+    "false, false, hunter2 is too short, REJECTED",
+    "true, false, hunter2 is too short, REJECTED"
   })
-  void aSecretAndAPlainItemFailInTheSameWay(boolean isSecret, String reason, FailureKind kind)
-      throws IOException {
-    String item = kind + "-" + isSecret + ".yml";
+  void aSecretAndAPlainItemFailInTheSameWay(
+      boolean isSecret, boolean isFailedStart, String reason, FailureKind kind) throws IOException {
+    String item = kind + "-" + isSecret + "-" + isFailedStart + ".yml";
     long revision =
         Long.parseLong(
             asAdmin()
@@ -67,17 +69,14 @@ class ReportServiceTest {
                 .header("Muster-Revision"));
     var call = new Call(policy, new Caller(Identity.ANYONE, "127.0.0.1", "", "cart-1", Map.of()));
     var key = new ItemKey(NAMESPACE, item);
-    var report = new ReportService.Report(key, revision, false, reason, UnusedKeys.NONE);
+    var report =
+        new ReportService.Report(key, revision, false, reason, isFailedStart, UnusedKeys.NONE);
 
     reports.report(call, "cart-1", report).await().atMost(Duration.ofSeconds(30));
 
     DeliveryRecord stored = Deliveries.failures(store.local(), NAMESPACE, item, revision).get(0);
     assertEquals(kind, stored.failureKind());
     assertEquals(!isSecret, stored.failure().contains("hunter2"), stored::failure);
-    assertEquals(
-        kind == FailureKind.FAILED_START,
-        stored.failure().startsWith("The application failed to start"),
-        "a leader of version 0.7.0 decides by the reason");
   }
 
   private RequestSpecification asAdmin() throws IOException {

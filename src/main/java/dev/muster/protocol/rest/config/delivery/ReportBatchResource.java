@@ -46,6 +46,7 @@ public class ReportBatchResource {
       String name,
       @JsonDeserialize(using = RevisionDeserializer.class) Long revision,
       @Nullable String failed,
+      @Nullable Boolean failedStart,
       @Nullable Boolean restart,
       @Nullable Boolean overridden,
       @Nullable List<@Nullable String> restartKeys,
@@ -84,6 +85,10 @@ public class ReportBatchResource {
     if (restart && report.failed != null) {
       throw MusterException.invalidField(field + ".restart", "cannot be combined with 'failed'");
     }
+    boolean failedStart = Objects.requireNonNullElse(report.failedStart, false);
+    if (failedStart && report.failed == null) {
+      throw MusterException.invalidField(field + ".failedStart", "needs a reason in 'failed'");
+    }
     boolean overridden = Objects.requireNonNullElse(report.overridden, false);
     UnusedKeys keys =
         UnusedKeys.of(report.restartKeys, report.overriddenKeys, overridden)
@@ -93,6 +98,11 @@ public class ReportBatchResource {
       throw MusterException.invalidField(field + ".restart", "must be true if a key needs a build");
     }
     return new ReportService.Report(
-        new ItemKey(namespace, report.name), report.revision, restart, report.failed, keys);
+        new ItemKey(namespace, report.name),
+        report.revision,
+        restart,
+        report.failed,
+        failedStart,
+        keys);
   }
 }

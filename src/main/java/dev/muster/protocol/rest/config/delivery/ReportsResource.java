@@ -72,7 +72,7 @@ public class ReportsResource {
     return reports.report(
         call(),
         client(),
-        new ReportService.Report(path.key(), revision, restart, failed, UnusedKeys.NONE));
+        new ReportService.Report(path.key(), revision, restart, failed, false, UnusedKeys.NONE));
   }
 
   /** Returns the name of the reporting client, which is required. */
