@@ -129,6 +129,7 @@ public enum ErrorCode {
   // Conflicts
   NAMESPACE_NOT_EMPTY(409, "Namespace not empty"),
   NAMESPACE_HAS_BRIDGES(409, "Namespace has bridges"),
+  NAMESPACE_NOT_FILLED(409, "Namespace not filled yet"),
   NAMESPACE_NOT_GONE(409, "Namespace deletion in progress"),
   ITEMS_VIOLATE_SCHEMA(409, "Existing items violate the schema"),
   MEMBERSHIP_REJECTED(409, "Membership change rejected"),

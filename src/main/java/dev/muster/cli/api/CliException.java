@@ -50,6 +50,11 @@ public final class CliException extends RuntimeException {
     return problem.path("code").asText().equals(code);
   }
 
+  /** Returns whether the namespace does not exist, or has not been filled again yet. */
+  public boolean lacksNamespace() {
+    return hasCode("unknown-namespace") || hasCode("namespace-not-filled");
+  }
+
   public boolean hasStatus(int status) {
     return problem.path("status").asInt() == status;
   }

@@ -94,7 +94,13 @@ final class RunWatch {
       needsRead = false;
     } else {
       needsRead = true; // After an error, the server may have replaced a report.
-      needsRead = client.api.isModified(client.effective().waiting(30), known.response().etag());
+      try {
+        needsRead = client.api.isModified(client.effective().waiting(30), known.response().etag());
+      } catch (CliException failure) {
+        // Only the ETag keeps a namespace that is created again from sending an empty version.
+        needsRead = !failure.lacksNamespace();
+        throw failure;
+      }
     }
   }
 

@@ -23,6 +23,10 @@ final class SyncLoop {
   private final @Nullable String lock;
   private final Consumer<String> notes;
   private boolean started;
+
+  /** Whether the namespace has been deleted since the last snapshot that had items. */
+  private boolean lacksNamespace;
+
   private String cluster = "";
 
   /**
@@ -82,6 +86,7 @@ final class SyncLoop {
         if (once || (!started && (hasRead || !failure.isTransient()))) {
           throw failure;
         }
+        lacksNamespace |= failure.lacksNamespace();
         notes.accept("Keeping the files and retrying: " + failure.getMessage());
         Thread.sleep(ExponentialBackoff.pauseMillis(++failures, 1_000, 16_000));
       }
@@ -91,9 +96,10 @@ final class SyncLoop {
   /** Follows a snapshot's cluster. Fails if the snapshot must not replace the files. */
   private void accept(Snapshot snapshot) {
     boolean isNewCluster = !cluster.equals(api.cluster());
-    if (!started || isNewCluster) {
-      // A cluster that is still being set up must not empty the directory.
+    if (!started || isNewCluster || lacksNamespace) {
+      // A cluster or a namespace that is still being set up must not empty the directory.
       source.requireItems(snapshot);
+      lacksNamespace = false;
     }
     if (isNewCluster) {
       cluster = api.cluster();

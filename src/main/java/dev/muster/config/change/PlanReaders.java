@@ -2,6 +2,7 @@ package dev.muster.config.change;
 
 import dev.muster.config.application.ApplicationIndex;
 import dev.muster.config.application.ChangeAnalysis;
+import dev.muster.config.check.ProcessFiles;
 import dev.muster.config.effective.EffectiveConfigs;
 import dev.muster.config.effective.Preview;
 import dev.muster.config.effective.layer.ClientSpec;
@@ -121,6 +122,12 @@ public final class PlanReaders {
     public boolean receives(Rollout rollout) {
       return isCanary;
     }
+  }
+
+  /** Returns the items of a plan that each running process depends on. */
+  public static Set<Set<String>> byProcess(Plan plan) {
+    List<Preview.Edit> edits = plan.changedSteps().stream().map(PlanReaders::edit).toList();
+    return ProcessFiles.of(plan.state(), plan.namespace(), edits, plan.planner().secrets());
   }
 
   /** Inverts a map from items to their readers. */

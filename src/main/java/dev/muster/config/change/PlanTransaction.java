@@ -4,6 +4,7 @@ import dev.muster.config.WriteResult;
 import dev.muster.config.change.ItemVersion.Validation;
 import dev.muster.config.change.Plan.Step;
 import dev.muster.config.history.ChangeRecord;
+import dev.muster.config.history.Filling;
 import dev.muster.config.history.Origin;
 import dev.muster.config.history.Releases;
 import dev.muster.config.item.Configs;
@@ -108,6 +109,9 @@ record PlanTransaction(PlannedWrite write, List<Blocker> blockers) {
         blockers.addAll(Blocker.from(null, () -> SharedLabel.requireNone(state, namespace)));
       }
       endWithdrawals();
+      if (changeSet.request() != 0 && Filling.isMarked(state, namespace)) {
+        changes.addAll(Filling.end(namespace)); // A restore may have opened the request.
+      }
       if (plan.isRollback()) {
         guards.add(Rollouts.noneStarted(state, namespace));
         plan.endedRollouts().forEach(this::abort);

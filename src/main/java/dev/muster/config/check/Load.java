@@ -3,17 +3,21 @@ package dev.muster.config.check;
 import dev.muster.config.effective.layer.ClientSpec;
 import dev.muster.config.effective.layer.EffectiveException;
 import dev.muster.config.effective.layer.Layers;
+import dev.muster.config.effective.layer.RepositoryLayout;
 import dev.muster.config.effective.layer.Viewer;
 import dev.muster.config.effective.merge.PartialConfig;
 import dev.muster.config.effective.parse.ParsedItem;
+import dev.muster.config.effective.search.Footprint;
 import dev.muster.config.effective.search.LayerSearch;
 import dev.muster.config.rollout.Rollout;
 import dev.muster.config.secret.SecretException;
 import dev.muster.error.MusterException;
 import dev.muster.store.core.Node;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** One attempt to load a configuration as a process would, and what the attempt has looked for. */
@@ -27,6 +31,7 @@ final class Load implements Viewer {
   private final Set<String> secrets = new HashSet<>();
   private final LayerSource source;
   private final Predicate<Rollout> canaries;
+  private final List<String> requestedProfiles;
   private boolean computesNames;
   private @Nullable Layers layers;
   private @Nullable MusterException error;
@@ -35,6 +40,7 @@ final class Load implements Viewer {
   Load(LayerSource source, ClientSpec client, Predicate<Rollout> canaries) {
     this.source = source;
     this.canaries = canaries;
+    this.requestedProfiles = client.profiles();
     try {
       layers =
           LayerSearch.find(source.state, client, this, (item, node) -> read(client, item, node));
@@ -55,6 +61,15 @@ final class Load implements Viewer {
   /** Resolves the references, and returns why the configuration fails, or null. */
   @Nullable MusterException failure() {
     return layers == null ? error : source.budget.check(new PartialConfig(layers));
+  }
+
+  /** Returns the names of the files that can change the result, each for all of its forms. */
+  Stream<String> names() {
+    Stream<String> ofProfiles =
+        (layers == null ? requestedProfiles : layers.profiles())
+            .stream().flatMap(profile -> stems.stream().map(stem -> stem + "-" + profile));
+    return Stream.of(Stream.of(RepositoryLayout.ITEM), items.stream(), stems.stream(), ofProfiles)
+        .flatMap(names -> names.map(Footprint::normalize));
   }
 
   /** Returns whether a change to a plain value can make this configuration fail. */

@@ -18,6 +18,7 @@ import dev.muster.config.WriteResult.Rejected;
 import dev.muster.config.change.NamespaceQuota;
 import dev.muster.config.change.request.RequiredCanary;
 import dev.muster.config.history.ChangeRecord;
+import dev.muster.config.history.Filling;
 import dev.muster.config.history.LostHistories;
 import dev.muster.config.history.Releases;
 import dev.muster.config.history.Retention;
@@ -169,6 +170,27 @@ public class Namespaces {
     return put(name, NamespaceUpdate.ofDescription(null), new Precondition.None());
   }
 
+  /**
+   * Creates a namespace that is {@link Filling} until the next import into it has completed.
+   *
+   * @param appNamedLayers the setting with which the imported items are meant to be read
+   */
+  public CompletableFuture<WriteResult> createUnfilled(String name, boolean appNamedLayers) {
+    var update =
+        new NamespaceUpdate(
+            null,
+            Retention.Update.NONE,
+            null,
+            NamespaceQuota.Update.NONE,
+            ChangeRule.Update.NONE,
+            appNamedLayers);
+    return PlanWriter.run(
+        store,
+        state ->
+            put(state, name, update, new Precondition.Absent())
+                .with(List.of(), List.of(Filling.begin(name))));
+  }
+
   /** Creates a namespace, or updates the settings of an existing one. */
   public CompletableFuture<WriteResult> put(
       String name, NamespaceUpdate update, Precondition precondition) {
@@ -306,6 +328,7 @@ public class Namespaces {
             NamespaceNodes.reads(name),
             ChangeRecord.path(name),
             LostHistories.path(name),
+            Filling.path(name),
             ChangeRequest.path(name),
             Releases.path(name));
     for (Path branch : relatedBranches) {

@@ -5,6 +5,7 @@ import dev.muster.backup.Backup;
 import dev.muster.backup.BackupFormat;
 import dev.muster.backup.ItemsRestore;
 import dev.muster.backup.SettingsRestore;
+import dev.muster.config.NamespaceAttributes;
 import dev.muster.config.change.HarmRule;
 import dev.muster.config.namespace.Namespaces;
 import dev.muster.config.schema.Schemas;
@@ -23,10 +24,10 @@ import dev.muster.service.config.WriteResults;
 import dev.muster.service.config.transfer.Transfer;
 import dev.muster.service.config.transfer.TransferOptions;
 import dev.muster.service.config.transfer.TransferService;
+import dev.muster.store.core.Node;
 import dev.muster.store.core.State;
 import dev.muster.store.namespace.NamespaceNodes;
 import dev.muster.store.replicated.ReplicatedStore;
-import dev.muster.store.replicated.write.Precondition;
 import io.smallrye.mutiny.Uni;
 import jakarta.inject.Singleton;
 import java.io.ByteArrayInputStream;
@@ -109,7 +110,9 @@ public class NamespaceRestoreService {
     Runnable prepare =
         () -> {
           if (missing) {
-            WriteResults.accepted(namespaces.put(namespace, "", new Precondition.Absent()).join());
+            Node saved = Objects.requireNonNull(NamespaceNodes.find(backup.state(), namespace));
+            boolean appNamedLayers = NamespaceAttributes.hasAppNamedLayers(saved);
+            WriteResults.accepted(namespaces.createUnfilled(namespace, appNamedLayers).join());
           }
         };
     HarmRule rule = TransferHarms.ofRestore(part.prefix());

@@ -32,9 +32,6 @@ import org.jspecify.annotations.Nullable;
 public class ItemWatches {
   private static final int KEYS_MAX = Heap.scaled(100_000);
 
-  /** These begin an extension or a variant. A dash does not: cart-worker.yml is not cart's file. */
-  private static final String SEPARATORS = ".+";
-
   /** The name that every watch has. It also stands for the namespace's settings and root. */
   private static final String ALL = RepositoryLayout.ITEM;
 
@@ -77,7 +74,7 @@ public class ItemWatches {
     }
 
     public boolean includes(String item) {
-      return !Collections.disjoint(keys, keys(namespace, Footprint.stemsOf(item, SEPARATORS)));
+      return !Collections.disjoint(keys, keys(namespace, Footprint.stemsOf(item, Footprint.FORM_SEPARATORS)));
     }
 
     public int size() {
@@ -101,7 +98,7 @@ public class ItemWatches {
     if (path.isAtOrUnder(NamespaceNodes.CONFIG) && path.depth() > 1) {
       return keys(
           path.segment(1),
-          path.depth() == 2 ? List.of(ALL) : Footprint.stemsOf(Configs.name(path), SEPARATORS));
+          path.depth() == 2 ? List.of(ALL) : Footprint.stemsOf(Configs.name(path), Footprint.FORM_SEPARATORS));
     } else if (path.isAtOrUnder(NamespaceNodes.ALL)
         && path.depth() == NamespaceNodes.ALL.depth() + 1) {
       return keys(path.name(), List.of(ALL));
@@ -111,7 +108,7 @@ public class ItemWatches {
     if (item.isEmpty()) {
       return Set.of();
     }
-    List<String> names = new ArrayList<>(Footprint.stemsOf(item, SEPARATORS));
+    List<String> names = new ArrayList<>(Footprint.stemsOf(item, Footprint.FORM_SEPARATORS));
     String rooted = "/" + item;
     for (int slash = 0; slash >= 0; slash = rooted.indexOf('/', slash + 1)) {
       names.add(rooted.substring(0, slash + 1));

@@ -1,5 +1,6 @@
 package dev.muster.cli.sync;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
@@ -81,6 +82,26 @@ class SyncCommandTest extends CliFixture {
     // After a reload, the command still replaces its manifest through a temporary file.
     Set<String> files = Set.of(".muster-sync", "a.txt", "own.txt");
     Await.until("only " + files, () -> files.equals(Set.of(Path.of(out()).toFile().list())));
+  }
+
+  @Test
+  void keepsTheFilesOfANamespaceThatIsDeletedAndCreatedAgain() throws IOException {
+    put("a.txt", "one");
+    var err = new ByteArrayOutputStream();
+    sync = new Thread(() -> run(new ByteArrayOutputStream(), err, "sync", out(), "--", "true"));
+    sync.start();
+    awaitContent("out/a.txt", "one");
+
+    RestAssured.delete(api("?force=true")).then().statusCode(200);
+    Await.until("the host notices", () -> err.toString(UTF_8).contains("Keeping the files"));
+    ok("namespace", "create", namespace);
+    Await.until(
+        "the host has read again",
+        () -> err.toString(UTF_8).contains("There are no items") || read("out/a.txt") == null);
+    assertEquals("one", read("out/a.txt"));
+
+    put("a.txt", "two");
+    awaitContent("out/a.txt", "two");
   }
 
   @Test

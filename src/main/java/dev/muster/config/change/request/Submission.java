@@ -134,7 +134,7 @@ public final class Submission {
     if (!opensRequest()) {
       return Stream.concat(
               changes.blockers().stream(),
-              Blocker.from(null, this::checkSizeIfIndivisible).stream())
+              Blocker.from(null, this::checkSize).stream())
           .toList();
     }
     return changes.problems().isEmpty()
@@ -143,10 +143,14 @@ public final class Submission {
   }
 
   /** A rollback and a region's change are never published in batches. */
-  private void checkSizeIfIndivisible() {
-    if (changes.problems().isEmpty()
-        && (changes.isRollback() || changes.changeSet().origin().kind() == Origin.Kind.REGION)) {
+  private void checkSize() {
+    if (!changes.problems().isEmpty()) {
+      return;
+    }
+    if (changes.isRollback() || changes.changeSet().origin().kind() == Origin.Kind.REGION) {
       changes.checkSize(List.of());
+    } else {
+      Batch.checkSize(changes);
     }
   }
 
@@ -186,12 +190,10 @@ public final class Submission {
           });
     }
     Blocker.throwFirstWithItem(blockers());
-    CheckedPlan whole = check();
-    List<Change> last = alongside.apply(0);
     Outcome nothing = new Outcome(plan.state().revision(), 0, Map.of(), null);
     var outcome = CompletableFuture.completedFuture(nothing);
-    if (hasChanges() || !last.isEmpty()) {
-      for (Batch batch : Batch.split(whole, last)) {
+    for (Batch batch : Batch.split(check(), alongside.apply(0))) {
+      if (hasChanges() || !batch.alongside().isEmpty()) {
         outcome = outcome.thenCompose(earlier -> publish(batch.part(), batch.alongside(), earlier));
       }
     }

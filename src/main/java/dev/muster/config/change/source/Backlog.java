@@ -1,6 +1,7 @@
 package dev.muster.config.change.source;
 
 import dev.muster.config.JsonRecords;
+import dev.muster.config.change.Partition;
 import dev.muster.config.change.source.PendingChange.Stage;
 import dev.muster.config.harm.Harm;
 import dev.muster.config.history.Origin.GitCommit;

@@ -1,6 +1,7 @@
 package dev.muster.config.change.source;
 
 import dev.muster.config.change.ChangeScope;
+import dev.muster.config.change.Partition;
 import dev.muster.config.change.source.PendingChange.Obstacle;
 import dev.muster.config.change.source.PendingChange.Stage;
 import dev.muster.error.ErrorCode;

@@ -17,7 +17,10 @@ import org.jspecify.annotations.Nullable;
  * stored, so an overlap means "may be affected".
  */
 public final class Footprint {
-  private static final String SEPARATORS = ".-+";
+  /** These begin an extension or a variant. A dash does not: cart-worker.yml is not cart's file. */
+  public static final String FORM_SEPARATORS = ".+";
+
+  private static final String SEPARATORS = FORM_SEPARATORS + "-";
 
   /** Replaces the folder of a stem that has a wildcard. */
   private static final String ANY_FOLDER = "*/";

@@ -4,6 +4,7 @@ import dev.muster.config.effective.EffectiveConfigs;
 import dev.muster.config.effective.layer.EffectiveException;
 import dev.muster.config.effective.layer.Layers;
 import dev.muster.config.effective.merge.EffectiveConfig;
+import dev.muster.config.history.Filling;
 import dev.muster.config.rollout.Rollout;
 import dev.muster.config.secret.SecretException;
 import dev.muster.error.ErrorCode;
@@ -22,6 +23,7 @@ import dev.muster.service.watch.StateQuery;
 import dev.muster.service.watch.View;
 import dev.muster.service.watch.Views;
 import dev.muster.store.core.State;
+import dev.muster.store.namespace.NamespaceNodes;
 import java.util.Collection;
 import java.util.List;
 import java.util.Objects;
@@ -122,7 +124,7 @@ final class EffectiveQuery<T> implements StateQuery<T> {
       Observation<T> current = confirm(view, view.bodyVersion);
       return current != null || layers.size().isLarge()
           ? current
-          : send(view, encode(view, visible, encoding));
+          : send(caller, view, encode(view, visible, encoding));
     } catch (MusterException e) {
       return null; // Retries on a worker, which checks whether a canary is the cause.
     }
@@ -141,7 +143,13 @@ final class EffectiveQuery<T> implements StateQuery<T> {
   }
 
   private Recipient recipient(State state) {
-    NamespaceChecks.requireExists(state, query.client().namespace());
+    String namespace = query.client().namespace();
+    if (namespace.equals(NamespaceNodes.DEFAULT) && !NamespaceNodes.exists(state, namespace)) {
+      // Clients take a missing default namespace for an empty one.
+      Filling.requireNoEarlierVersion(state, namespace, knownVersions);
+    }
+    NamespaceChecks.requireExists(state, namespace);
+    Filling.requireFinished(state, namespace);
     return Recipient.of(state, call, query, acceptsCanaries);
   }
 
@@ -160,7 +168,7 @@ final class EffectiveQuery<T> implements StateQuery<T> {
       return current;
     }
     byte[] body = node.views.body(view);
-    return body == null ? null : send(view, body);
+    return body == null ? null : send(caller, view, body);
   }
 
   private @Nullable EffectiveView find(Recipient caller, Encoding encoding) {
@@ -198,7 +206,7 @@ final class EffectiveQuery<T> implements StateQuery<T> {
     }
     memory.addMerge(layers.size());
     try {
-      return send(view, encode(view, visible, encoding));
+      return send(caller, view, encode(view, visible, encoding));
     } catch (EffectiveException problem) {
       throw failure(caller, layers.revisions().keySet(), problem);
     }
@@ -247,7 +255,10 @@ final class EffectiveQuery<T> implements StateQuery<T> {
   }
 
   /** The delivery is recorded and audited only if the body becomes part of a response. */
-  private Observation<T> send(EffectiveView view, byte[] body) {
+  private Observation<T> send(Recipient caller, EffectiveView view, byte[] body) {
+    if (view.reading.revisions().isEmpty()) {
+      Filling.requireNoEarlierVersion(caller.state(), caller.namespace(), knownVersions);
+    }
     return Observation.of(
         view.bodyVersion,
         () -> {

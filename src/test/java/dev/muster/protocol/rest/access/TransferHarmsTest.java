@@ -1,23 +1,34 @@
 package dev.muster.protocol.rest.access;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.Objects.requireNonNull;
 import static org.hamcrest.Matchers.contains;
 import static org.hamcrest.Matchers.containsString;
 import static org.hamcrest.Matchers.empty;
 import static org.hamcrest.Matchers.equalTo;
 import static org.hamcrest.Matchers.not;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.muster.cluster.Await;
+import dev.muster.config.history.Filling;
+import dev.muster.config.item.Configs;
+import dev.muster.config.namespace.Namespaces;
 import dev.muster.config.transfer.Zips;
 import dev.muster.protocol.rest.TokensOnly;
+import dev.muster.store.namespace.NamespaceNodes;
+import dev.muster.store.replicated.ReplicatedStore;
 import io.quarkus.test.junit.QuarkusTest;
 import io.quarkus.test.junit.TestProfile;
 import io.restassured.http.ContentType;
+import io.restassured.response.Response;
 import io.restassured.response.ValidatableResponse;
+import jakarta.inject.Inject;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipInputStream;
@@ -31,6 +42,10 @@ import org.junit.jupiter.params.provider.EnumSource;
 @TestProfile(TokensOnly.class)
 class TransferHarmsTest extends AccessFixture {
   private static final String API = "/api/v1";
+  private static final String NO_VERSION = "\"0\"";
+
+  @Inject Namespaces namespaces;
+  @Inject ReplicatedStore store;
 
   private String from;
   private String to;
@@ -246,6 +261,82 @@ class TransferHarmsTest extends AccessFixture {
     restore.apply("&prefix=db.yaml").statusCode(200).body("replaced", equalTo(1));
     as(admin).delete(url(to, "?force=true")).then().statusCode(200);
     restore.apply("").statusCode(200).body("created", equalTo(1));
+  }
+
+  /** Reads cart's configuration, as a client that has a version. */
+  private Response poll(String namespace, String etag) {
+    return as(admin).header("If-None-Match", etag).get(url(namespace, "/effective/cart"));
+  }
+
+  @Test
+  void aDeletedNamespaceIsRestoredWithItsItems() throws Exception {
+    put(to, "cart.yaml", "db: prod");
+    var restore = backUp();
+    as(admin).delete(url(to, "?force=true")).then().statusCode(200);
+    // The state in which a restore is between its transactions, or has been interrupted.
+    namespaces.createUnfilled(to, true).get();
+
+    poll(to, NO_VERSION).then().statusCode(409).body("code", equalTo("namespace-not-filled"));
+
+    restore.apply("").statusCode(200);
+    assertTrue(poll(to, NO_VERSION).then().statusCode(200).extract().asString().contains("prod"));
+  }
+
+  @Test
+  void aRestoreMarksTheNamespaceInTheRevisionThatCreatesIt() {
+    put(to, "cart.yaml", "db: prod");
+    var restore = backUp();
+    as(admin).delete(url(to, "?force=true")).then().statusCode(200);
+
+    restore.apply("").statusCode(200);
+
+    long created = requireNonNull(NamespaceNodes.find(store.local(), to)).stat().createdRevision();
+    long filled = Configs.revision(store.local(), Configs.path(to, "cart.yaml"));
+    for (long revision : List.of(created, filled)) {
+      assertTrue(store.events(revision).stream().anyMatch(at -> at.path().equals(Filling.path(to))));
+    }
+    poll(to, NO_VERSION).then().statusCode(200);
+  }
+
+  @Test
+  void aNamespaceThatIsCreatedAgainSendsNoEmptyConfigurationToAClientThatHadOne() {
+    put(to, "cart.yaml", "db: prod");
+    String etag = poll(to, NO_VERSION).header("ETag");
+    as(admin).delete(url(to, "?force=true")).then().statusCode(200);
+    as(admin).put(url(to, "")).then().statusCode(201);
+    put(to, "pay.yaml", "db: other");
+
+    poll(to, NO_VERSION).then().statusCode(200); // A new client.
+    poll(to, etag).then().statusCode(409).body("code", equalTo("namespace-not-filled"));
+
+    put(to, "cart.yaml", "db: prod");
+    etag = poll(to, etag).then().statusCode(200).extract().header("ETag");
+    as(admin).delete(url(to, "/configs/cart.yaml")).then().statusCode(200);
+    poll(to, etag).then().statusCode(200);
+  }
+
+  /** Clients take a 404 for that namespace as an empty configuration, and a poll creates it. */
+  @Test
+  void aDeletedDefaultNamespaceSendsNoEmptyConfigurationEither() throws Exception {
+    put("default", "refilled.yaml", "db: prod");
+    String path = url("default", "/effective/refilled");
+    String etag = as(admin).get(path).header("ETag");
+    var waiting =
+        CompletableFuture.supplyAsync(
+            () -> as(admin).header("If-None-Match", etag).header("Muster-Client", "refilled-1").get(path + "?wait=30"));
+    Await.until(
+        "the poll waits",
+        () ->
+            as(admin)
+                .get(url("default", "/listeners/refilled.yaml"))
+                .asString()
+                .contains("refilled-1"));
+
+    as(admin).delete(url("default", "?force=true")).then().statusCode(200);
+
+    for (Response each : List.of(waiting.get(), as(admin).header("If-None-Match", etag).get(path))) {
+      each.then().statusCode(409).body("code", equalTo("namespace-not-filled"));
+    }
   }
 
   @Test

@@ -1,4 +1,4 @@
-package dev.muster.config.change.source;
+package dev.muster.config.change;
 
 import java.util.ArrayList;
 import java.util.Collection;
@@ -10,11 +10,11 @@ import java.util.function.Function;
 import java.util.stream.IntStream;
 
 /** Finds the connected components of values that are linked by the keys that they share. */
-final class Partition {
+public final class Partition {
   private Partition() {}
 
   /** Returns the components in the order of their first values, which keep their order too. */
-  static <T> List<List<T>> of(List<T> values, Function<T, Collection<String>> keys) {
+  public static <T> List<List<T>> of(List<T> values, Function<T, Collection<String>> keys) {
     int[] parents = IntStream.range(0, values.size()).toArray();
     Map<String, Integer> firstWithKey = new HashMap<>();
     for (int i = 0; i < values.size(); i++) {
