@@ -41,6 +41,7 @@ import dev.muster.store.core.Command;
 import dev.muster.store.core.State;
 import dev.muster.store.namespace.NamespaceNodes;
 import dev.muster.store.replicated.ForwardingStore;
+import dev.muster.store.replicated.RejectedException;
 import dev.muster.store.replicated.ReplicatedStore;
 import dev.muster.store.replicated.WhenFull;
 import java.time.Instant;
@@ -158,6 +159,9 @@ final class RandomOperations implements AutoCloseable {
     if (named("application-prod") == null && random.nextBoolean()) {
       files.put("application-prod.yaml", "prod: " + version + "\n");
     }
+    if (disabled.contains(Safeguard.RECORDS_OF_PROCESSES)) {
+      commit(List.of(new Change.Drop(NamespaceNodes.processes("n"))));
+    }
     Bundle bundle = bundle(withBulk(files));
     risky("import", by -> transfer(bundle, Mode.MERGE, by));
   }
@@ -270,7 +274,7 @@ final class RandomOperations implements AutoCloseable {
                     records.child(name), Change.attributes(Map.of(ProcessNodes.ENDED, "true"))))
             .toList();
     assertEquals(1, exits.size());
-    fixture.store.submit(new Command.Transact(List.of(), exits)).join();
+    commit(exits);
     delete("retire an application", "till.yaml");
   }
 
@@ -361,9 +365,7 @@ final class RandomOperations implements AutoCloseable {
           faults.putIfAbsent(fault, where(name));
         }
       }
-      if (!disabled.contains(Safeguard.RECORDS_OF_PROCESSES)) {
-        fixture.run(process.request); // Its record may have been deleted with the namespace.
-      }
+      fixture.run(process.request); // Its record may have been deleted with the namespace.
     }
     events.add(name);
     return hasDropped;
@@ -418,6 +420,10 @@ final class RandomOperations implements AutoCloseable {
 
   private void delete(String name, String file) {
     ordinary(name, by -> direct(fixture.items.withStore(server).delete("n", file, by, NONE)));
+  }
+
+  private void commit(List<Change> changes) {
+    RejectedException.requireDone(fixture.store.submit(new Command.Transact(List.of(), changes)).join());
   }
 
   private static void direct(CompletableFuture<WriteResult> write) {

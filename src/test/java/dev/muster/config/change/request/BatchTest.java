@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.CompletionException;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests which files of a large change share a transaction, and in which order the others go. */
@@ -62,6 +63,7 @@ class BatchTest extends PipelineFixture {
   }
 
   @Test
+  @Tag("extended")
   void aProcessGetsItsFilesInOneTransactionAmongSixThousandOthers() {
     mirror(Map.of("app.yaml", INCLUDES_DB + "user: old", "shared/db.yaml", "password: old"));
     run("app");
