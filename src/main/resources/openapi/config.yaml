@@ -87,7 +87,7 @@ ChangedItem:
   contentBase64: The content in base64, instead of `content`, if it is not valid UTF-8
 
 HistorySummary, RecentChange, ReleaseSummary:
-  release: The release's number in the item's history, starting at 1
+  release: The release's number in the item's history, starting at 1. A release from before a rename has its negated revision if the new name uses its number too
   revision: The revision that created the release
   at: When the release was created (RFC 3339)
   action: "The kind of change: `published`, `described` (metadata only), `rolled-back` or `deleted`"
@@ -104,7 +104,8 @@ ReleaseSummary:
   description: The item's description in this release; empty if it had none
   labels: The item's labels in this release, by name
   secret: True if the release is a secret; otherwise absent
-  renamedFrom: The item's previous name, which has the earlier releases; absent unless a rename created this release
+  formerName: The name that the item had in this release; absent if it is the requested one
+  renamedFrom: The item's previous name; absent unless a rename created this release
 
 HistorySummary, ReleaseSummary:
   renamedTo: The item's next name, which has the later releases; absent unless this release is the deletion of a rename

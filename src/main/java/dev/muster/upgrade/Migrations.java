@@ -22,6 +22,9 @@ final class Migrations {
       steps.addAll(toSafeDefaults(secrets));
     }
     steps.add(new DeleteOrphanedHistories());
+    if (!MarkAsMigrated.isMarked(state, Feature.FULL_HISTORY)) {
+      steps.add(new CompleteRenames());
+    }
     return steps;
   }
 

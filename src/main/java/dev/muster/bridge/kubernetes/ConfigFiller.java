@@ -14,7 +14,7 @@ import dev.muster.config.effective.layer.Layers;
 import dev.muster.config.effective.layer.Viewer;
 import dev.muster.config.effective.merge.EffectiveConfig;
 import dev.muster.config.effective.search.EncryptedValues;
-import dev.muster.config.history.Releases;
+import dev.muster.config.history.Past;
 import dev.muster.config.item.Configs;
 import dev.muster.config.item.Content;
 import dev.muster.config.secret.TextCipher;
@@ -165,7 +165,8 @@ final class ConfigFiller {
 
   /** Returns whether a secret has a release that is plain, or was rewritten to encrypt it. */
   private static boolean wasPlain(State state, String namespace, String item) {
-    return state.tree().children(Releases.path(namespace, item)).values().stream()
+    return Past.of(state, namespace, item).stream()
+        .map(Past.Entry::node)
         .filter(Configs::isItem)
         .anyMatch(release -> !Content.of(release).isEncrypted() || release.stat().version() > 0);
   }

@@ -23,7 +23,9 @@ import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.List;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -239,27 +241,18 @@ public record ConfigCommands(ConnectionOptions connection, Terminal terminal) {
             .open()
             .json(request("GET", "history", item).param("limit", limit))
             .path("releases");
-    terminal.result(
-        releases,
-        Terminal.table(releases, "release", "revision", "at", "action", "author", "message"));
-    for (JsonNode release : releases) {
-      noteRename(release, "renamedFrom", "from", "earlier");
-      noteRename(release, "renamedTo", "to", "later");
+    List<String> columns =
+        new ArrayList<>(List.of("release", "revision", "at", "action", "author", "message"));
+    if (releases.findValue("formerName") != null) {
+      columns.add("formerName");
     }
-  }
-
-  private void noteRename(JsonNode release, String field, String direction, String when) {
-    if (release.hasNonNull(field)) {
-      String name = release.path(field).asText();
-      String command = "config history " + SuggestedCommand.operand(name);
+    terminal.result(releases, Terminal.table(releases, columns.toArray(String[]::new)));
+    String newName = releases.path(0).path("renamedTo").asText("");
+    if (!newName.isEmpty()) {
+      String command = "config history " + SuggestedCommand.operand(newName);
       terminal.note(
-          "Release %s renamed the item %s %s. For its %s releases, run %s."
-              .formatted(
-                  release.path("release").asText(),
-                  direction,
-                  name,
-                  when,
-                  SuggestedCommand.in(connection.namespace(), command)));
+          "The item was renamed to %s. For its whole history, run %s."
+              .formatted(newName, SuggestedCommand.in(connection.namespace(), command)));
     }
   }
 

@@ -44,6 +44,10 @@ public final class CurrentItem {
     return state;
   }
 
+  ChangeSet changeSet() {
+    return changeSet;
+  }
+
   public String namespace() {
     return changeSet.namespace();
   }
@@ -78,12 +82,16 @@ public final class CurrentItem {
    * @throws SecretException if the caller lacks the reveal permission or decryption fails
    */
   public Content plaintext() {
-    Content stored = Content.of(requireNode());
+    return decrypt(Content.of(requireNode()), "editing part of it");
+  }
+
+  /** Returns a content that is stored under this name as plain text, or fails as above. */
+  Content decrypt(Content stored, String purpose) {
     if (!stored.isEncrypted()) {
       return stored;
     }
     if (!mayReveal()) {
-      throw Planner.revealDenied(name, "editing part of it requires the reveal permission");
+      throw Planner.revealDenied(name, purpose + " requires the reveal permission");
     }
     return stored.withData(secrets.decrypt(state, namespace(), name, stored.data()), false);
   }

@@ -5,6 +5,7 @@ import dev.muster.config.WriteResult;
 import dev.muster.config.WriteResult.Rejected;
 import dev.muster.config.change.ItemVersion.Validation;
 import dev.muster.config.history.ChangeRecord;
+import dev.muster.config.history.FormerNames;
 import dev.muster.config.history.Histories;
 import dev.muster.config.history.Releases;
 import dev.muster.config.item.Configs;
@@ -27,6 +28,7 @@ import dev.muster.format.edit.DocumentChoice;
 import dev.muster.format.edit.ValueEdit;
 import dev.muster.format.parse.Syntax;
 import dev.muster.store.core.Bytes;
+import dev.muster.store.core.Change;
 import dev.muster.store.core.Guard;
 import dev.muster.store.core.Node;
 import dev.muster.store.core.Path;
@@ -37,6 +39,8 @@ import dev.muster.store.replicated.write.Precondition;
 import dev.muster.store.replicated.write.WriteQueues;
 import jakarta.inject.Inject;
 import jakarta.inject.Singleton;
+import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -261,10 +265,14 @@ public class DirectChanges {
           Preconditions.check(
               precondition, "item '" + item + "'", Configs.find(state, namespace, item));
           // The guard fails if this node has not applied the newest release yet.
-          return PlannedWrite.deletion(
-                  List.of(new Guard.Unchanged(path, history.stat().subtreeRevision())),
-                  Histories.purge(path, history))
-              .with(List.of(), ChangeRecord.purgeQuotes(state, namespace, Set.of(item)));
+          List<Guard> guards = new ArrayList<>();
+          guards.add(new Guard.Unchanged(path, history.stat().subtreeRevision()));
+          List<Change> changes = new ArrayList<>(Histories.purge(path, history));
+          Histories.purgeFormerNames(state, namespace, item, guards, changes);
+          Set<String> names = new HashSet<>(FormerNames.of(state, namespace, item));
+          names.add(item);
+          return PlannedWrite.deletion(guards, changes)
+              .with(List.of(), ChangeRecord.purgeQuotes(state, namespace, names));
         });
   }
 

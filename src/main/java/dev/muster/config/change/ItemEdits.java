@@ -3,6 +3,7 @@ package dev.muster.config.change;
 import dev.muster.config.ParseExecutor;
 import dev.muster.config.WriteResult.Rejected;
 import dev.muster.config.change.ItemVersion.Validation;
+import dev.muster.config.history.Past;
 import dev.muster.config.history.Releases;
 import dev.muster.config.item.Configs;
 import dev.muster.config.item.Content;
@@ -11,6 +12,7 @@ import dev.muster.config.item.MetadataChange;
 import dev.muster.config.rollout.Rollout;
 import dev.muster.config.rollout.Rollouts;
 import dev.muster.error.ErrorCode;
+import dev.muster.error.SuggestedCommand;
 import dev.muster.format.Format;
 import dev.muster.format.FormatException;
 import dev.muster.format.edit.DocumentChoice;
@@ -59,31 +61,75 @@ public final class ItemEdits {
     return new MetadataUpdate(change);
   }
 
-  /** Restores the content and metadata of an old release. */
+  /**
+   * Restores the content and metadata of a release in the item's {@link Past}. Fails under a name
+   * that the item has left, because it would then exist twice.
+   */
   public static ItemEdit rollback(long number) {
     return current -> {
-      Releases.Release release =
-          Releases.find(current.state(), current.namespace(), current.name(), number);
-      if (release == null || release.action() == Releases.Action.DELETED) {
-        throw new Rejected(
-                ErrorCode.UNKNOWN_RELEASE,
-                "Release %d of '%s' %s."
-                    .formatted(
-                        number,
-                        current.name(),
-                        release == null
-                            ? "does not exist or is no longer retained"
-                            : "is a deletion and has no content to roll back to"),
-                number)
-            .toException();
+      Past.Entry entry = requireContent(current, number);
+      if (current.node() == null) {
+        requireNotRenamed(current, entry);
       }
-      boolean isSecret = current.isSecret(); // A secret stays secret.
-      return new ItemVersion(
-          release.itemContent(),
-          release.metadata().withSecret(isSecret || release.metadata().isSecret()),
-          number,
-          Validation.UNLESS_BLANK);
+      return restored(current, entry);
     };
+  }
+
+  /** Like {@link #rollback}, as a part of a rollback that also takes the renames back. */
+  static ItemEdit restore(long number) {
+    return current -> restored(current, requireContent(current, number));
+  }
+
+  private static Past.Entry requireContent(CurrentItem current, long number) {
+    Past.Entry entry = Past.find(current.state(), current.namespace(), current.name(), number);
+    if (entry == null || entry.release().isDeletion()) {
+      throw new Rejected(
+              ErrorCode.UNKNOWN_RELEASE,
+              "Release %d of '%s' %s."
+                  .formatted(
+                      number,
+                      current.name(),
+                      entry == null
+                          ? "does not exist or is no longer retained"
+                          : "is a deletion and has no content to roll back to"),
+              number)
+          .toException();
+    }
+    return entry;
+  }
+
+  private static void requireNotRenamed(CurrentItem current, Past.Entry entry) {
+    String name =
+        Past.latestName(current.state(), current.namespace(), entry.name(), entry.revision());
+    if (current.other(name).node() != null) {
+      String renameBack =
+          "config rename %s %s"
+              .formatted(SuggestedCommand.operand(name), SuggestedCommand.operand(current.name()));
+      throw new Rejected(
+              ErrorCode.INAPPLICABLE_CHANGE,
+              "Item '%s' was renamed to '%s', which has its history. Roll that item back, or run %s."
+                  .formatted(
+                      current.name(), name, SuggestedCommand.in(current.namespace(), renameBack)),
+              Map.of("item", current.name()))
+          .toException();
+    }
+  }
+
+  private static ItemVersion restored(CurrentItem current, Past.Entry entry) {
+    Releases.Release release = entry.release();
+    // A ciphertext is bound to its name, so that of a former name is encrypted again.
+    Content content =
+        entry.name().equals(current.name())
+            ? release.itemContent()
+            : current
+                .other(entry.name())
+                .decrypt(release.itemContent(), "restoring it under another name");
+    boolean isSecret = // A secret stays secret.
+        current.isSecret()
+            || release.metadata().isSecret()
+            || Past.isSecret(current.state(), current.namespace(), entry.name(), entry.revision());
+    return new ItemVersion(
+        content, release.metadata().withSecret(isSecret), entry.number(), Validation.UNLESS_BLANK);
   }
 
   /** Deletes the item, as the rollback of the release that created it. */

@@ -1,6 +1,7 @@
 package dev.muster.config.change;
 
 import dev.muster.config.change.Plan.Step;
+import dev.muster.config.history.Past;
 import dev.muster.config.history.Releases;
 import dev.muster.config.history.Releases.Release;
 import dev.muster.store.core.State;
@@ -33,12 +34,23 @@ public final class PastStates {
   /** Returns the applications that would get a mix of items from a rollback that they never ran. */
   public static Set<String> mixedBy(Plan rollback) {
     var past = new PastStates(rollback.state(), rollback.namespace());
+    Map<String, String> renamed = new HashMap<>();
     for (Step step : rollback.changedSteps()) {
       ItemVersion after = step.after();
-      past.want(
-          step.item(), equalTo(after == null ? null : past.release(step.item(), after.origin())));
+      Past.Entry target =
+          after == null ? null : Past.find(past.state, past.namespace, step.item(), after.origin());
+      if (target == null || target.name().equals(step.item())) {
+        past.want(step.item(), equalTo(target == null ? null : target.release()));
+      } else {
+        // The applications have run the content under a former name, whatever the new one held.
+        past.want(target.name(), equalTo(target.release()));
+        past.want(step.item(), any -> true);
+        renamed.put(step.item(), target.name());
+      }
     }
-    return past.mixed(PlanReaders.of(rollback).readers());
+    Map<String, Set<String>> readers = new HashMap<>(PlanReaders.of(rollback).readers());
+    renamed.forEach((item, former) -> readers.put(former, readers.getOrDefault(item, Set.of())));
+    return past.mixed(readers);
   }
 
   private Set<String> mixed(Map<String, Set<String>> changedReaders) {
@@ -59,9 +71,9 @@ public final class PastStates {
    */
   void want(String item, Predicate<@Nullable Release> isWanted) {
     NavigableMap<Long, Boolean> byRevision = new TreeMap<>();
-    byRevision.put(0L, release(item, 1) != null && isWanted.test(null));
-    Releases.newestFirst(state, namespace, item)
-        .forEach(release -> byRevision.put(release.revision(), isWanted.test(release)));
+    List<Release> releases = Releases.newestFirst(state, namespace, item).toList();
+    byRevision.put(0L, !releases.isEmpty() && releases.getLast().isFirst() && isWanted.test(null));
+    releases.forEach(release -> byRevision.put(release.revision(), isWanted.test(release)));
     matches.put(item, byRevision);
   }
 
@@ -105,9 +117,5 @@ public final class PastStates {
             release != null
                 && release.itemContent().equals(target.itemContent())
                 && release.metadata().equals(target.metadata());
-  }
-
-  private @Nullable Release release(String item, long number) {
-    return Releases.find(state, namespace, item, number);
   }
 }

@@ -118,6 +118,8 @@ record PlanTransaction(PlannedWrite write, List<Blocker> blockers) {
       }
       if (startsWholeRollout) {
         changes.addAll(Rollouts.markStart(namespace));
+      } else {
+        renames.moveSchemas(guards, changes);
       }
       boolean stores = false;
       boolean validated = false;

@@ -83,6 +83,9 @@ public final class Planner {
       // Otherwise the caller could read the next version in plaintext.
       throw revealDenied(change.item(), "making it a plain item requires the reveal permission");
     }
+    if (!current.isSecret() && after.metadata().isSecret() && !change.replacesRollout()) {
+      PlainTwins.check(current, after);
+    }
     if (before != null
         && change.canary() == null
         && !change.replacesRollout()

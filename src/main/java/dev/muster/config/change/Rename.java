@@ -10,6 +10,7 @@ import dev.muster.config.item.Configs;
 import dev.muster.config.item.Content;
 import dev.muster.config.item.NewItemNames;
 import dev.muster.config.review.ChangeRequest;
+import dev.muster.config.schema.SchemaMove;
 import dev.muster.error.ErrorCode;
 import dev.muster.error.MusterException;
 import dev.muster.format.Format;
@@ -21,8 +22,12 @@ import dev.muster.store.replicated.write.LargeTransactions;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 
-/** Computes the changes of a rename: each item is deleted, and created under its new name. */
+/**
+ * Computes the changes of a rename: each item is deleted, and created under its new name. {@link
+ * IncludeRewrites} has the changes to the other items, and {@link RenameLinks} moves the rest.
+ */
 public final class Rename {
   private Rename() {}
 
@@ -57,15 +62,30 @@ public final class Rename {
     Limits.requireAtMost("transaction.bytes", bytes, LargeTransactions.STAGED_BYTES_MAX, "bytes");
 
     List<ItemChange> changes = new ArrayList<>();
-    for (ConfigPages.Item item : items) {
-      changes.add(new ItemChange(item.name(), ItemEdits.DELETE));
-      changes.add(new ItemChange(renaming.newName(item.name()), to -> moved(item.name(), to)));
-    }
+    Map<String, String> newNames = new TreeMap<>();
+    items.forEach(item -> newNames.put(item.name(), renaming.newName(item.name())));
+    newNames.forEach((name, newName) -> {
+      changes.add(new ItemChange(name, ItemEdits.DELETE));
+      changes.add(new ItemChange(newName, target -> moved(name, target, renaming)));
+    });
+    requireSchemasFollow(state, namespace, renaming, newNames);
     return changes;
   }
 
+  private static void requireSchemasFollow(
+      State state, String namespace, Renaming renaming, Map<String, String> newNames) {
+    for (SchemaMove move :
+        SchemaMove.of(state, namespace, newNames, (schema, _) -> renaming.moves(schema.target()))) {
+      if (move.obstacle() != null) {
+        throw refusal(
+            move.to(),
+            "the schema of '%s' cannot follow: %s".formatted(move.from(), move.obstacle()));
+      }
+    }
+  }
+
   /** Returns an item as plain text, so that a secret is encrypted for its new name. */
-  private static ItemVersion moved(String oldName, CurrentItem target) {
+  private static ItemVersion moved(String oldName, CurrentItem target, Renaming renaming) {
     String name = target.name();
     NewItemNames.checkNew(name);
     if (target.node() != null) {
@@ -81,7 +101,7 @@ public final class Rename {
           name,
           "it was a secret. Make '%s' a secret first, or choose another name".formatted(oldName));
     }
-    Content content = source.plaintext();
+    Content content = IncludeRewrites.apply(oldName, source.plaintext(), renaming);
     // Clients that fetch a file parse it by its extension, and Muster by its type.
     Format named = Format.ofName(name).filter(Format::isStructured).orElse(null);
     if (named != null

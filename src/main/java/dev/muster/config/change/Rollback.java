@@ -18,10 +18,14 @@ import dev.muster.error.MusterException;
 import dev.muster.store.core.Node;
 import dev.muster.store.core.State;
 import dev.muster.store.namespace.NamespaceNodes;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Queue;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
@@ -30,6 +34,7 @@ import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -158,9 +163,14 @@ public final class Rollback {
             ErrorCode.UNKNOWN_APPLICATION,
             "Namespace '%s' has no application '%s'.".formatted(namespace, application));
       }
-      Predicate<String> isOthers = selects(application, withShared, readers).negate();
-      changed.keySet().removeIf(isOthers);
-      lost.removeIf(isOthers);
+      Set<String> own =
+          withOtherNames(
+              Stream.concat(changed.keySet().stream(), lost.stream())
+                  .filter(selects(application, withShared, readers))
+                  .toList(),
+              point);
+      changed.keySet().retainAll(own);
+      lost.retainAll(own);
     }
     if (!lost.isEmpty()) {
       authorizer.accept(lost.first());
@@ -192,6 +202,20 @@ public final class Rollback {
           !ChangeScope.isShared(names) || (known != null && known.items().contains(item));
       return names.contains(application) && (withShared || isOwn);
     };
+  }
+
+  /** Adds the names that items have had since a point, so that a rename is taken back whole. */
+  private Set<String> withOtherNames(List<String> items, Point point) {
+    Set<String> names = new HashSet<>(items);
+    Queue<String> unvisited = new ArrayDeque<>(items);
+    while (!unvisited.isEmpty()) {
+      Releases.newestFirst(state, namespace, unvisited.remove())
+          .takeWhile(point::precedes)
+          .flatMap(release -> Stream.ofNullable(release.otherName()))
+          .filter(names::add)
+          .forEach(unvisited::add);
+    }
+    return names;
   }
 
   /** Adds a change that keeps an item as it is for each rollout, which a rollback then ends. */
@@ -238,12 +262,20 @@ public final class Rollback {
     return Releases.newestFirst(state, namespace, item)
         .takeWhile(point::precedes)
         .reduce((newer, older) -> older)
-        .map(first ->
-            new FirstChange(
-                first,
-                first.number() == 1
-                    || Releases.find(state, namespace, item, first.number() - 1) != null))
+        .map(first -> new FirstChange(first, isReachable(item, first, point)))
         .orElse(null);
+  }
+
+  /** Returns whether no release between a point and the first retained one has been pruned. */
+  private boolean isReachable(String item, Release first, Point point) {
+    if (first.renamedFrom() == null) {
+      return first.isFirst() || Releases.find(state, namespace, item, first.number() - 1) != null;
+    }
+    // A rename skips numbers, so they do not show a gap.
+    Node history = Objects.requireNonNull(state.tree().find(Releases.path(namespace, item)));
+    return point.precedes(history.stat().createdRevision(), history.stat().createdMillis())
+        || first.number() == 1
+        || Releases.numberOf(history.children().firstKey()) < first.number();
   }
 
   private boolean isCurrent(String item, @Nullable Release release) {
@@ -253,11 +285,13 @@ public final class Rollback {
   /** Returns the change that gives an item the state that it had before a release. */
   private ItemChange before(String item, Release release) {
     Release previous = Releases.find(state, namespace, item, release.number() - 1);
-    if (previous == null && release.number() > 1) {
+    if (previous == null && !release.isFirst()) {
       throw unknownRelease(
           "Release %d of '%s' is no longer retained.".formatted(release.number() - 1, item));
     }
-    return restoring(item, previous);
+    return previous == null
+        ? new ItemChange(item, ItemEdits.undoCreation(release.number()))
+        : restoring(item, previous);
   }
 
   /** Returns the change that restores a release, or for null the time before the first one. */
@@ -266,7 +300,7 @@ public final class Rollback {
         item,
         release == null || release.isDeletion()
             ? ItemEdits.undoCreation(release == null ? 1 : release.number() + 1)
-            : ItemEdits.rollback(release.number()));
+            : ItemEdits.restore(release.number()));
   }
 
   private static RejectedWriteException unknownRelease(String detail) {

@@ -13,15 +13,9 @@ import org.jspecify.annotations.Nullable;
 public final class RollbackHarms {
   private RollbackHarms() {}
 
-  /**
-   * Returns the rule for the rollback of one change. Undoing only a secret's change is meant, and
-   * undoing a rename keeps the secret's value.
-   */
+  /** Returns the rule for the rollback of one change. Undoing only a secret's change is meant. */
   public static HarmRule ofUndo() {
-    return plan ->
-        plan.changedSteps().size() == 1 || new RenameLinks(plan).coverAllSteps()
-            ? List.of()
-            : secrets(plan);
+    return plan -> plan.changedSteps().size() == 1 ? List.of() : secrets(plan);
   }
 
   /** Returns the rule for a rollback to a point, of one application or, for null, of all. */
@@ -32,11 +26,13 @@ public final class RollbackHarms {
 
   /** Finds the secrets that a plan replaces with earlier ones, brings back or deletes. */
   public static List<HarmFinding> secrets(Plan plan) {
+    var renames = new RenameLinks(plan);
     List<String> items =
         plan.changedSteps().stream()
             .filter(Step::isSecret)
             .filter(step -> step.action() != Plan.Action.REPLACE || step.replacesContent())
             .map(Step::item)
+            .filter(item -> !renames.onlyRenames(item))
             .toList();
     String summary =
         "The rollback would also take the secret {items} back to an earlier state, in which a"

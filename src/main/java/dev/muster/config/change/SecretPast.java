@@ -3,6 +3,7 @@ package dev.muster.config.change;
 import dev.muster.config.delivery.Deliveries;
 import dev.muster.config.history.ChangeRecord;
 import dev.muster.config.history.FormerNames;
+import dev.muster.config.history.Past;
 import dev.muster.config.history.Releases;
 import dev.muster.config.history.Renaming;
 import dev.muster.config.item.Configs;
@@ -31,7 +32,7 @@ import java.util.stream.Stream;
  * requests, and removes what quotes them: the diffs of aborted canaries and the clients' messages.
  *
  * <p>That can be too much for the transaction that makes the item a secret. Until it is done,
- * readers of the past rely on {@link Releases#wasSecret}. No canary needs encryption, because that
+ * readers of the past rely on {@link Past#isSecret}. No canary needs encryption, because that
  * transaction has ended the item's rollout.
  */
 @Singleton
@@ -48,15 +49,14 @@ public class SecretPast implements PendingEncryption {
       return false;
     }
     if (path.isAtOrUnder(Releases.ALL) && path.depth() == 4) {
-      return isSecret(state, path.segment(1), path.segment(2));
+      String item = Segments.decode(path.segment(2));
+      return Past.isSecret(state, path.segment(1), item, node.stat().createdRevision());
     }
-    return path.isAtOrUnder(ChangeRequest.ALL)
-        && path.depth() == 5
-        && isSecret(state, path.segment(2), path.name());
-  }
-
-  private static boolean isSecret(State state, String namespace, String encodedItem) {
-    return Releases.wasSecret(state, namespace, Segments.decode(encodedItem));
+    boolean isRequested = path.isAtOrUnder(ChangeRequest.ALL) && path.depth() == 5;
+    Node request = isRequested ? state.tree().find(path.parent()) : null;
+    return request != null
+        && ChangeRequest.read(path.segment(3), request)
+            .isSecret(state, path.segment(2), Segments.decode(path.name()));
   }
 
   @Override
@@ -79,12 +79,15 @@ public class SecretPast implements PendingEncryption {
     Set<String> reported =
         secretsAt(
             state, namespace, changedChildren(state, Deliveries.of(namespace), cleanRevision));
-    requested.addAll(written);
 
-    // What quotes an item has the name that the item had then.
+    // What copies or quotes an item has the name that the item had then.
     for (String item : List.copyOf(written)) {
-      written.addAll(FormerNames.of(state, namespace, item).keySet());
+      written.addAll(FormerNames.of(state, namespace, item));
+      FormerNames.relatives(state, namespace, item).stream()
+          .filter(name -> Releases.wasSecret(state, namespace, name))
+          .forEach(written::add);
     }
+    requested.addAll(written);
     reported.addAll(written);
     List<Change> purges = new ArrayList<>(Deliveries.purgeQuotes(state, namespace, reported));
     if (!written.isEmpty()) {
@@ -112,53 +115,32 @@ public class SecretPast implements PendingEncryption {
             .map(child -> parent.child(child.getKey()));
   }
 
-  private Stream<Rewrite> encryptCopies(State state, String namespace, String item) {
-    List<Copy> copies = new ArrayList<>();
-    addReleases(state, namespace, item, Long.MAX_VALUE, copies);
-    addRequested(state, namespace, item, Long.MAX_VALUE, copies);
-    FormerNames.of(state, namespace, item)
-        .forEach((name, renamed) -> {
-          addReleases(state, namespace, name, renamed, copies);
-          addRequested(state, namespace, name, renamed, copies);
-        });
-    return copies.stream()
-        .filter(copy -> isPlain(copy.node))
+  private Stream<Rewrite> encryptCopies(State state, String namespace, String name) {
+    return Stream.concat(released(state, namespace, name), requested(state, namespace, name))
+        .filter(copy -> isPlain(copy.node) && contains(state, copy.path, copy.node))
         .map(copy -> encrypt(state, namespace, copy));
   }
 
   /** A stored content of an item, under the name that it had or would get. */
   private record Copy(String name, Path path, Node node) {}
 
-  private static void addReleases(
-      State state, String namespace, String name, long beforeRevision, List<Copy> copies) {
+  private static Stream<Copy> released(State state, String namespace, String name) {
     Path history = Releases.path(namespace, name);
-    state
-        .tree()
-        .children(history)
-        .forEach((release, node) -> {
-          if (node.stat().createdRevision() < beforeRevision) {
-            copies.add(new Copy(name, history.child(release), node));
-          }
-        });
+    return state.tree().children(history).entrySet().stream()
+        .map(release -> new Copy(name, history.child(release.getKey()), release.getValue()));
   }
 
-  private static void addRequested(
-      State state, String namespace, String item, long beforeRevision, List<Copy> copies) {
+  private static Stream<Copy> requested(State state, String namespace, String item) {
     Path requests = ChangeRequest.path(namespace);
-    state
-        .tree()
-        .children(requests)
-        .forEach((number, request) -> {
+    return state.tree().children(requests).entrySet().stream()
+        .filter(request -> request.getValue().child(Segments.encode(item)) != null)
+        .flatMap(request -> {
           // A rename deletes the item, and has its content under the new name.
           Renaming renaming =
-              request.child(Segments.encode(item)) == null
-                  ? null
-                  : ChangeRequest.read(number, request).origin().renaming();
+              ChangeRequest.read(request.getKey(), request.getValue()).origin().renaming();
           String name = renaming != null && renaming.moves(item) ? renaming.newName(item) : item;
-          Node node = request.child(Segments.encode(name));
-          if (node != null && request.stat().createdRevision() < beforeRevision) {
-            copies.add(new Copy(name, requests.child(number).child(Segments.encode(name)), node));
-          }
+          Path path = requests.child(request.getKey()).child(Segments.encode(name));
+          return Stream.ofNullable(state.tree().find(path)).map(node -> new Copy(name, path, node));
         });
   }
 

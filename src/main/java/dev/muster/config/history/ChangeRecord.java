@@ -14,6 +14,7 @@ import dev.muster.store.core.Path;
 import dev.muster.store.core.State;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -130,10 +131,12 @@ public record ChangeRecord(
     return changes;
   }
 
-  private ChangeRecord withoutQuotes(Set<String> quoted) {
-    if (canary == null || Collections.disjoint(quoted, items)) {
+  private ChangeRecord withoutQuotes(Set<String> names) {
+    if (canary == null || Collections.disjoint(names, items)) {
       return this;
     }
+    Set<String> quoted = new HashSet<>(names);
+    items.stream().filter(at -> origin.namesOf(at).anyMatch(names::contains)).forEach(quoted::add);
     Map<String, ItemDiff> kept = diffs == null ? null : new TreeMap<>(diffs);
     if (kept != null) {
       kept.replaceAll((item, diff) ->

@@ -3,6 +3,7 @@ package dev.muster.config.history;
 import dev.muster.config.ConfigLimits;
 import dev.muster.config.history.Releases.Release;
 import dev.muster.store.core.Change;
+import dev.muster.store.core.Guard;
 import dev.muster.store.core.Node;
 import dev.muster.store.core.Path;
 import dev.muster.store.core.State;
@@ -75,6 +76,25 @@ public final class Histories {
     return Releases.endsInDeletion(history)
         ? LostHistories.removal(path, history)
         : EvictionPlan.pruning(path, history, history.children().size() - 1).changes();
+  }
+
+  /** Adds the deletion of the releases that an item has left under its former names. */
+  public static void purgeFormerNames(
+      State state, String namespace, String item, List<Guard> guards, List<Change> changes) {
+    for (String name : FormerNames.of(state, namespace, item)) {
+      Path path = Releases.path(namespace, name);
+      Node history = Objects.requireNonNull(state.tree().find(path));
+      long left = FormerNames.leftAt(state, namespace, item, name);
+      long releases =
+          history.children().values().stream()
+              .filter(release -> release.stat().createdRevision() <= left)
+              .count();
+      guards.add(new Guard.Unchanged(path, history.stat().subtreeRevision()));
+      changes.addAll(
+          releases == history.children().size()
+              ? LostHistories.removal(path, history)
+              : EvictionPlan.pruning(path, history, (int) releases).changes());
+    }
   }
 
   private static @Nullable History history(String item, Node node) {

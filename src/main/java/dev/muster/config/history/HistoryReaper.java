@@ -11,6 +11,7 @@ import dev.muster.store.core.State;
 import dev.muster.store.leader.LeaderTask;
 import dev.muster.store.leader.LeaderTerm;
 import dev.muster.store.namespace.NamespaceNodes;
+import dev.muster.store.namespace.Segments;
 import dev.muster.store.replicated.ClusterClock;
 import dev.muster.store.replicated.ReplicatedStore;
 import java.util.ArrayList;
@@ -116,7 +117,7 @@ public final class HistoryReaper implements LeaderTask {
       }
       Command command =
           pruningCommand(
-              path.child(entry.getKey()), entry.getValue(), retention, retentionUnchanged);
+              state, path.child(entry.getKey()), entry.getValue(), retention, retentionUnchanged);
       if (command != null) {
         propose(path.child(entry.getKey()), command);
       }
@@ -166,23 +167,38 @@ public final class HistoryReaper implements LeaderTask {
   }
 
   private @Nullable Command pruningCommand(
-      Path path, Node releases, Retention retention, Guard retentionUnchanged) {
+      State state, Path path, Node releases, Retention retention, Guard retentionUnchanged) {
     if (releases.children().isEmpty() || inFlight.contains(path)) {
       return null;
     }
     List<Guard> guards = new ArrayList<>(List.of(leaderTerm.fence(), retentionUnchanged));
-    if (retention.isExpired(releases, clock::ageMillis)) {
+    List<String> pruned = selectPrunable(state, path, releases, retention);
+    if (pruned.size() == releases.children().size()) {
       // A concurrent restore adds a release, which fails this guard.
       guards.add(new Guard.Unchanged(path, releases.stat().subtreeRevision()));
       return new Command.Transact(guards, LostHistories.removal(path, releases));
     }
-    List<String> pruned = retention.selectPrunable(releases, clock::ageMillis, RELEASE_BATCH_MAX);
     if (pruned.isEmpty()) {
       return null;
     }
     guards.add(new Guard.Created(path, releases.stat().createdRevision()));
     return new Command.Transact(
-        guards, pruned.stream().<Change>map(name -> new Change.Delete(path.child(name))).toList());
+        guards,
+        pruned.stream()
+            .limit(RELEASE_BATCH_MAX)
+            .<Change>map(name -> new Change.Delete(path.child(name)))
+            .toList());
+  }
+
+  /** Returns the names of the releases to delete, which are all if the history has expired. */
+  private List<String> selectPrunable(State state, Path path, Node releases, Retention retention) {
+    if (Releases.lastDeparture(releases) != null) {
+      String name = Segments.decode(path.name());
+      return retention.selectUnclaimed(state, path.segment(1), name, releases, clock::ageMillis);
+    }
+    return retention.isExpired(releases, clock::ageMillis)
+        ? List.copyOf(releases.children().keySet())
+        : retention.selectPrunable(releases, clock::ageMillis, RELEASE_BATCH_MAX);
   }
 
   private void propose(Path path, Command command) {

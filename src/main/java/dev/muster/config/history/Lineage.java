@@ -8,21 +8,25 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The releases of an item that stand, newest first. A rollback continues with the release that it
- * restored, so the releases in between are rolled back.
+ * restored, so the releases in between are rolled back. A rename among them stands if the rollback
+ * has only restored the content.
  */
 public record Lineage(List<Release> releases) {
   /** Returns the lineage of an item as it is now. It ends early if releases have been pruned. */
   public static Lineage of(State state, String namespace, String item) {
-    return from(state, namespace, item, Releases.latest(state, namespace, item));
+    List<Release> standing = new ArrayList<>();
+    long next = Long.MAX_VALUE;
+    for (Release at : Releases.newestFirst(state, namespace, item).toList()) {
+      if (at.number() <= next || (at.otherName() != null && keepsName(standing.getLast()))) {
+        standing.add(at);
+        next = Math.min(next, parent(at));
+      }
+    }
+    return new Lineage(standing);
   }
 
-  /** Returns the lineage that an item had with one of its releases. */
-  public static Lineage from(State state, String namespace, String item, @Nullable Release head) {
-    List<Release> releases = new ArrayList<>();
-    for (Release at = head; at != null; at = Releases.find(state, namespace, item, parent(at))) {
-      releases.add(at);
-    }
-    return new Lineage(releases);
+  private static boolean keepsName(Release release) {
+    return !release.isRollback() || (!release.isDeletion() && release.otherName() == null);
   }
 
   /** Returns the number of the release that stands before this one, or 0. */
@@ -42,6 +46,9 @@ public record Lineage(List<Release> releases) {
 
   /** Returns the rollback that undid a release, or null if the release stands. */
   public @Nullable Release undoneBy(Release release) {
+    if (releases.stream().anyMatch(at -> at.number() == release.number())) {
+      return null;
+    }
     for (Release at : releases) {
       if (at.number() > release.number() && parent(at) < release.number()) {
         return at;
@@ -51,12 +58,13 @@ public record Lineage(List<Release> releases) {
   }
 
   /**
-   * Returns the newest change that stands after a release and is neither a rollback nor a
-   * repetition of it, or null.
+   * Returns the newest change that stands after a release and neither repeats it nor rolls back
+   * to it or to a later one, or null.
    */
   public @Nullable Release changeAfter(Release release) {
     return releases.stream()
-        .filter(at -> at.number() > release.number() && !at.isRollback() && !at.repeats(release))
+        .filter(at -> at.number() > release.number() && at.origin() < release.number())
+        .filter(at -> !at.repeats(release))
         .findFirst()
         .orElse(null);
   }

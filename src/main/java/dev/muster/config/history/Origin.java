@@ -5,6 +5,7 @@ import dev.muster.config.JsonRecords;
 import dev.muster.store.core.Bytes;
 import java.util.List;
 import java.util.Locale;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -63,6 +64,12 @@ public record Origin(
 
   public Origin withRenaming(@Nullable Renaming other) {
     return new Origin(kind, commits, source, other);
+  }
+
+  /** Returns the name of one of the change's items, and its old name if the change renames it. */
+  public Stream<String> namesOf(String item) {
+    return Stream.concat(
+        Stream.of(item), Stream.ofNullable(renaming == null ? null : renaming.oldName(item)));
   }
 
   /** Returns the JSON, with as many of the newest commits as fit in an attribute. */

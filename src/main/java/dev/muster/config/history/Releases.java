@@ -28,7 +28,7 @@ import org.pcollections.PSortedMap;
  * single segment, with slashes and percent signs percent-encoded, so that histories cannot collide.
  *
  * <p>The namespace's {@link Retention} limits the number and age of releases, including those of
- * deleted items.
+ * deleted items. This class reads the releases of one name, and {@link Past} follows renames.
  */
 public final class Releases {
   public static final Path ALL = Path.of("/history");
@@ -70,7 +70,7 @@ public final class Releases {
   /**
    * One version of an item.
    *
-   * @param number its sequence number within the item, starting at 1
+   * @param number its sequence number within the item, starting at 1. A rename may skip numbers
    * @param revision the revision that created it
    * @param origin for a rollback, the number of the release that it republishes or, if it deletes
    *     the item, undoes; otherwise 0
@@ -95,6 +95,16 @@ public final class Releases {
       @Nullable String renamedTo) {
     public boolean isDeletion() {
       return action == Action.DELETED;
+    }
+
+    /** Returns whether the name is known to have had no item just before this release. */
+    public boolean isFirst() {
+      return number == 1 || renamedFrom != null;
+    }
+
+    /** Returns the item's previous or next name if a rename has made this release, or null. */
+    public @Nullable String otherName() {
+      return renamedFrom != null ? renamedFrom : renamedTo;
     }
 
     /** Returns whether a rollback made this release, which may be a deletion. */
@@ -147,7 +157,7 @@ public final class Releases {
     return Long.parseLong(name.substring(PREFIX.length())) + 1; // Sequential node names start at 0.
   }
 
-  private static String name(long number) {
+  static String name(long number) {
     // Must match the tree's sequential names in every locale.
     return PREFIX + String.format(Locale.ROOT, "%010d", number - 1);
   }
@@ -203,7 +213,7 @@ public final class Releases {
             .reduce((newer, older) -> older)
             .orElse(null);
     return first == null
-            || (first.number() > 1 && find(state, namespace, item, first.number() - 1) == null)
+            || (!first.isFirst() && find(state, namespace, item, first.number() - 1) == null)
         ? null
         : first;
   }
@@ -295,14 +305,26 @@ public final class Releases {
     // The history of a deleted item may be evicted before this transaction is applied.
     if (history == null || Configs.find(state, namespace, item) == null) {
       changes.add(new Change.Ensure(path, NodeLifetime.persistent()));
+      if (history != null && ItemDates.areStoredIn(history)) {
+        changes.add(new Change.SetAttributes(path, ItemDates.removeFrom(history.attributes())));
+      }
     }
     List<String> pruned =
         history == null
             ? List.of()
             : Retention.of(state, namespace)
                 .prunedByWrite(action, contentBytes, history, state::ageMillis);
-    if (!pruned.isEmpty()) {
-      changes.add(new Change.Prune(path.child(pruned.get(pruned.size() - 1))));
+    if (history == null || pruned.isEmpty()) {
+      return;
+    }
+    String departure = lastDeparture(history);
+    if (departure == null) {
+      changes.add(new Change.Prune(path.child(pruned.getLast())));
+    } else {
+      // The earlier releases may belong to a renamed item, so they are left to the reaper.
+      pruned.stream()
+          .filter(name -> name.compareTo(departure) > 0)
+          .forEach(name -> changes.add(new Change.Delete(path.child(name))));
     }
   }
 
@@ -349,11 +371,46 @@ public final class Releases {
     return releases.size() == 1 ? null : releases.headMap(newest).lastKey();
   }
 
-  /** Returns whether a deleted item's last content was secret. */
+  /** Returns whether a release is the deletion by which a rename has taken an item away. */
+  static boolean isDeparture(Node release) {
+    return release.attributes().containsKey(RENAMED_TO);
+  }
+
+  /** Returns the name of the newest release that {@link #isDeparture}, or null. */
+  static @Nullable String lastDeparture(Node history) {
+    return history.children().descendingMap().entrySet().stream()
+        .filter(release -> isDeparture(release.getValue()))
+        .map(Map.Entry::getKey)
+        .findFirst()
+        .orElse(null);
+  }
+
+  /** Returns whether an item has left this name by a rename, and no other has had it since. */
+  static boolean isVacated(State state, String namespace, String name) {
+    Release latest = latest(state, namespace, name);
+    return latest != null && latest.renamedTo() != null;
+  }
+
+  /**
+   * Returns whether an item is a secret, or was one when it was deleted. A name without an item is
+   * also secret if a rename links it to a secret, whose contents its releases then are.
+   */
   public static boolean wasSecret(State state, String namespace, String item) {
     Node history = state.tree().find(path(namespace, item));
-    String newest = history == null || history.children().isEmpty() ? null : newestContent(history);
-    Node release = newest == null || history == null ? null : history.child(newest);
+    if (history == null || history.children().isEmpty()) {
+      return false;
+    }
+    return hasSecretContent(history)
+        || (endsInDeletion(history)
+            && FormerNames.relatives(state, namespace, item).stream()
+                .filter(name -> !isVacated(state, namespace, name))
+                .flatMap(name -> Stream.ofNullable(state.tree().find(path(namespace, name))))
+                .anyMatch(Releases::hasSecretContent));
+  }
+
+  private static boolean hasSecretContent(Node history) {
+    String newest = history.children().isEmpty() ? null : newestContent(history);
+    Node release = newest == null ? null : history.child(newest);
     return release != null && ItemMetadata.isSecret(release.attributes());
   }
 

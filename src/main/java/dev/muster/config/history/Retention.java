@@ -2,19 +2,25 @@ package dev.muster.config.history;
 
 import dev.muster.config.ConfigLimits;
 import dev.muster.config.NamespaceAttributes;
+import dev.muster.store.core.Bytes;
 import dev.muster.store.core.Limits;
 import dev.muster.store.core.Node;
+import dev.muster.store.core.Stat;
 import dev.muster.store.core.State;
 import dev.muster.store.namespace.NamespaceNodes;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongUnaryOperator;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.pcollections.PSortedMap;
+import org.pcollections.TreePMap;
 
 /**
  * A namespace's history retention policy. Releases are pruned, oldest first:
@@ -28,6 +34,7 @@ import org.pcollections.PSortedMap;
  *
  * <p>The newest release is retained, as is the newest content, from which a deleted item is
  * restored. The whole history is removed {@code deletedDays} after the item's deletion.
+ * These rules apply to an item's whole {@link Past}, so a former name does not expire.
  *
  * @param days 0 for no age limit
  */
@@ -136,6 +143,52 @@ public record Retention(int releasesMax, int days, int deletedDays) {
         keepsNewest ? history.children().lastKey() : null,
         ageMillis,
         Limits.SUBTREE_DELETE_NODES_MAX);
+  }
+
+  /**
+   * Returns the names of the releases that no item retains, for a name that an item has left by a
+   * rename. The name's history may now be a part of several pasts.
+   */
+  List<String> selectUnclaimed(
+      State state, String namespace, String name, Node history, LongUnaryOperator ageMillis) {
+    List<String> items = new ArrayList<>(FormerNames.heirs(state, namespace, name));
+    items.removeIf(heir -> Releases.isVacated(state, namespace, heir));
+    if (items.isEmpty() || !Releases.isVacated(state, namespace, name)) {
+      items.add(name);
+    }
+    Set<String> claimed =
+        items.stream()
+            .flatMap(item -> retained(Past.of(state, namespace, item), ageMillis).stream())
+            .filter(entry -> entry.name().equals(name))
+            .map(entry -> entry.path().name())
+            .collect(Collectors.toSet());
+    List<String> unclaimed = new ArrayList<>();
+    boolean isKept = false;
+    for (Map.Entry<String, Node> release : history.children().entrySet()) {
+      // A departure stays with the content before it, because it tells when that was superseded.
+      isKept =
+          claimed.contains(release.getKey())
+              || (isKept && Releases.isDeparture(release.getValue()));
+      if (!isKept) {
+        unclaimed.add(release.getKey());
+      }
+    }
+    if (!claimed.isEmpty()) {
+      unclaimed.remove(history.children().lastKey()); // It shows a rollback that there is a gap.
+    }
+    return unclaimed;
+  }
+
+  /** Returns the part of a past that this policy would retain if it were stored under one name. */
+  private List<Past.Entry> retained(List<Past.Entry> past, LongUnaryOperator ageMillis) {
+    Map<String, Node> oldestFirst = new HashMap<>();
+    past.reversed()
+        .forEach(entry -> oldestFirst.put(Releases.name(oldestFirst.size() + 1L), entry.node()));
+    Node whole =
+        Node.assemble(Bytes.EMPTY, TreePMap.empty(), Stat.ROOT, TreePMap.from(oldestFirst));
+    return past.isEmpty() || isExpired(whole, ageMillis)
+        ? List.of()
+        : past.subList(0, past.size() - selectPrunable(whole, ageMillis, past.size()).size());
   }
 
   /** Returns the names of up to {@code atMost} releases to prune. */

@@ -7,6 +7,7 @@ import dev.muster.config.harm.Harm;
 import dev.muster.config.history.ChangeRecord;
 import dev.muster.config.history.Lineage;
 import dev.muster.config.history.Origin;
+import dev.muster.config.history.Past;
 import dev.muster.config.history.Releases;
 import dev.muster.config.history.Releases.Release;
 import dev.muster.config.item.Configs;
@@ -307,6 +308,13 @@ public record ChangeRequest(
                 && items().stream().allMatch(item -> item.plan == null)
             : outcome == Outcome.PROMOTED || outcome == Outcome.UNTRIED;
     return isPublished ? node.stat().modifiedRevision() : 0;
+  }
+
+  /** Returns whether its content for an item is that of a secret, and may not be encrypted yet. */
+  public boolean isSecret(State state, String namespace, String item) {
+    return origin()
+        .namesOf(item)
+        .anyMatch(name -> Past.isSecret(state, namespace, name, node.stat().createdRevision()));
   }
 
   /** Returns the revision by which all published items had been rolled back, or 0 if one stands. */

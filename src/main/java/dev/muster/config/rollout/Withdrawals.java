@@ -90,7 +90,7 @@ public final class Withdrawals {
       Release previous = Releases.find(state, namespace, item.getKey(), own.number() - 1);
       if (own.changeSize() > releases.size()) {
         return "some of its items have changed again";
-      } else if (previous == null && own.number() > 1) {
+      } else if (previous == null && !own.isFirst()) {
         return "the previous release is no longer retained";
       } else if (previous != null
           && !previous.isDeletion()

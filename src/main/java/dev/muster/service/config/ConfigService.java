@@ -1,8 +1,6 @@
 package dev.muster.service.config;
 
-import dev.muster.access.permission.Verb;
-import dev.muster.config.history.Releases;
-import dev.muster.config.history.Releases.Release;
+import dev.muster.config.history.Past;
 import dev.muster.config.item.ConfigPages;
 import dev.muster.config.item.Configs;
 import dev.muster.config.item.Content;
@@ -152,7 +150,7 @@ public class ConfigService {
         key,
         options,
         Long.toString(number),
-        state -> Releases.find(state, key.namespace(), key.name(), number));
+        state -> Past.find(state, key.namespace(), key.name(), number));
   }
 
   public Uni<Versioned<ReleaseContent>> releaseAt(
@@ -162,7 +160,7 @@ public class ConfigService {
         key,
         options,
         "at that time",
-        state -> Releases.at(state, key.namespace(), key.name(), epochMillis));
+        state -> Past.at(state, key.namespace(), key.name(), epochMillis));
   }
 
   private Uni<Versioned<ReleaseContent>> readRelease(
@@ -170,14 +168,14 @@ public class ConfigService {
       ItemKey key,
       ReadOptions options,
       String description,
-      Function<State, @Nullable Release> finder) {
+      Function<State, Past.@Nullable Entry> finder) {
     return read(
         call,
         key,
         options,
         state -> {
-          Release release = finder.apply(state);
-          if (release == null || release.action() == Releases.Action.DELETED) {
+          Past.Entry release = finder.apply(state);
+          if (release == null || release.release().isDeletion()) {
             String reason =
                 release == null
                     ? "has no retained release " + description
@@ -186,14 +184,11 @@ public class ConfigService {
                     ErrorCode.UNKNOWN_RELEASE, "Item '" + key.name() + "' " + reason + ".")
                 .at(state.revision());
           }
-          SecretAccess.guardPast(call, state, key);
-          if (release.itemContent().isEncrypted()) {
-            call.require(Verb.REVEAL, key.address());
-          }
+          SecretAccess.guardPast(call, state, key, release);
           Content content =
               options.known().contains(release.revision())
                   ? null
-                  : secrets.decryptIfSecret(call, state, key, release.itemContent());
+                  : secrets.read(call, state, key, release);
           return Versioned.at(state.revision(), new ReleaseContent(release.number(), content))
               .withVersion(release.revision());
         });
@@ -269,7 +264,7 @@ public class ConfigService {
     return new ItemPage(
         namespace,
         page.items().stream()
-            .map(item -> Item.of(item.name(), item.node(), item.node(), withContent))
+            .map(item -> Item.of(state, namespace, item.name(), item.node(), item.node(), withContent))
             .toList(),
         page.more() ? cursor.next(page.last()) : null,
         state.tree().subtreeRevision(ConfigPages.folder(namespace, filter.prefix())),

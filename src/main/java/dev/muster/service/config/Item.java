@@ -1,9 +1,11 @@
 package dev.muster.service.config;
 
+import dev.muster.config.history.ItemDates;
 import dev.muster.config.item.Configs;
 import dev.muster.config.item.ItemMetadata;
 import dev.muster.service.Payload;
 import dev.muster.store.core.Node;
+import dev.muster.store.core.State;
 import java.time.Instant;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -24,20 +26,28 @@ public record Item(
     @Nullable String contentBase64,
     @Nullable Boolean rollout) {
   /** Describes an item with the content of a node: its own, or a rollout's. */
-  static Item of(String name, @Nullable Node published, Node node, boolean withContent) {
+  static Item of(State state, String namespace, String name, @Nullable Node published, Node node, boolean withContent) {
     Node item = published == null ? node : published; // A rollout can add an item.
     ItemMetadata metadata = ItemMetadata.of(item.attributes());
     Payload payload =
         withContent && !ItemMetadata.isSecret(node.attributes())
             ? Payload.of(node.data())
             : Payload.NONE;
+    long createdMillis =
+        published == null
+            ? node.stat().createdMillis()
+            : ItemDates.createdMillis(state, namespace, name, published);
+    long modifiedMillis =
+        node == published
+            ? ItemDates.modifiedMillis(state, namespace, name, node)
+            : node.stat().modifiedMillis();
     return new Item(
         name,
         Configs.contentType(node),
         node.data().length(),
         node.stat().modifiedRevision(),
-        Instant.ofEpochMilli(item.stat().createdMillis()).toString(),
-        Instant.ofEpochMilli(node.stat().modifiedMillis()).toString(),
+        Instant.ofEpochMilli(createdMillis).toString(),
+        Instant.ofEpochMilli(modifiedMillis).toString(),
         metadata.owner(),
         metadata.description(),
         metadata.labels(),

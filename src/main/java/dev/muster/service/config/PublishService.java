@@ -20,6 +20,7 @@ import io.smallrye.mutiny.Uni;
 import jakarta.inject.Singleton;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
+import java.util.function.Predicate;
 
 /** Writes single configuration items. A write through the REST API is checked for harm first. */
 @Singleton
@@ -184,6 +185,13 @@ public class PublishService {
   }
 
   private static DirectChanges revealing(Call call, ItemKey key, DirectChanges writer) {
-    return SecretAccess.tryReveal(call, key) ? writer.withRevealPermission() : writer;
+    // A rollback may also read a release under one of the item's former names.
+    Predicate<String> mayReveal =
+        item ->
+            item.equals(key.name())
+                || SecretAccess.tryReveal(call, new ItemKey(key.namespace(), item));
+    return SecretAccess.tryReveal(call, key)
+        ? writer.with(changeSet -> changeSet.withReveal(mayReveal))
+        : writer;
   }
 }

@@ -1,7 +1,7 @@
 package dev.muster.service.config;
 
 import dev.muster.access.permission.Verb;
-import dev.muster.config.history.Releases;
+import dev.muster.config.history.Past;
 import dev.muster.config.item.Content;
 import dev.muster.config.secret.Secrets;
 import dev.muster.service.Call;
@@ -39,11 +39,24 @@ public class SecretAccess {
     return secrets.decrypt(state, key.namespace(), key.name(), stored.data());
   }
 
-  /** Requires the reveal permission for the past of a secret, which may not be encrypted yet. */
-  public static void guardPast(Call call, State state, ItemKey key) {
-    if (Releases.wasSecret(state, key.namespace(), key.name())) {
+  /**
+   * Requires the reveal permission for a release in the past of a secret, which may not be
+   * encrypted yet. It is also needed on the name that the item had, so that a rename gives nobody
+   * an earlier password.
+   */
+  public static void guardPast(Call call, State state, ItemKey key, Past.Entry entry) {
+    if (entry.release().itemContent().isEncrypted()
+        || Past.isSecret(state, key.namespace(), entry.name(), entry.revision())) {
       requireReveal(call, key);
+      call.require(Verb.REVEAL, new ItemKey(key.namespace(), entry.name()).address());
     }
+  }
+
+  /** Returns the plaintext of a release, as {@link #guardPast} allows. Call it on a worker. */
+  public Content read(Call call, State state, ItemKey key, Past.Entry entry) {
+    guardPast(call, state, key, entry);
+    var stored = new ItemKey(key.namespace(), entry.name());
+    return decryptIfSecret(call, state, stored, entry.release().itemContent());
   }
 
   /** Requires the reveal permission, which even a "not modified" response for a secret needs. */

@@ -212,7 +212,14 @@ final class CommandWire {
                   MERGE_BASE.from(Change.Merge::base),
                   BOOL.from(Change.Merge::sequential))),
           row(14, Change.Prune.class, record(Change.Prune::new, PATH.from(Change.Prune::path))),
-          row(15, Change.Drop.class, record(Change.Drop::new, PATH.from(Change.Drop::path))));
+          row(15, Change.Drop.class, record(Change.Drop::new, PATH.from(Change.Drop::path))),
+          row(
+              16,
+              Change.SkipSequence.class,
+              record(
+                  Change.SkipSequence::new,
+                  PATH.from(Change.SkipSequence::path),
+                  INT.from(Change.SkipSequence::next))));
 
   private static final Wire<Command.Transact> TRANSACT =
       record(

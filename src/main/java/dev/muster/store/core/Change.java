@@ -221,6 +221,17 @@ public sealed interface Change {
     }
   }
 
+  /**
+   * Makes the suffix of a node's next sequential child at least this number. Needs {@link
+   * Feature#FULL_HISTORY}.
+   */
+  record SkipSequence(Path path, int next) implements Change {
+    @Override
+    public Reply.@Nullable Rejected applyTo(Draft draft) {
+      return draft.skipSequence(path, next);
+    }
+  }
+
   /** Sets the {@link Acl} of an existing node, without changing its modified revision. */
   record SetAcl(Path path, Acl acl) implements Change {
     @Override

@@ -237,6 +237,19 @@ public final class Draft {
     return update(path, node, changed, Event.Type.ATTRIBUTES_CHANGED);
   }
 
+  Reply.@Nullable Rejected skipSequence(Path path, int next) {
+    if (!settings.has(Feature.FULL_HISTORY)) {
+      return Reply.Rejected.of(RejectionReason.NOT_PERMITTED, "skipping is not enabled");
+    }
+    Node node = find(path);
+    if (node == null) {
+      return Guard.noNode(path);
+    }
+    Stat stat = node.stat().sequenceSkipped(revision, timeMillis, next);
+    Node changed = node.withContent(node.data(), node.attributes(), stat);
+    return update(path, node, changed, Event.Type.ATTRIBUTES_CHANGED);
+  }
+
   private Reply.@Nullable Rejected update(Path path, Node before, Node after, Event.Type type) {
     Reply.@Nullable Rejected rejected = checkBudget(after.subtreeBytes() - before.subtreeBytes());
     if (rejected == null) {

@@ -10,7 +10,8 @@ package dev.muster.store.core;
  * @param subtreeRevision the last revision that changed the subtree, including deletions
  * @param version the number of times that the data was set since creation
  * @param attributesVersion the number of times that the attributes or ACL were set since creation
- * @param childrenCreated the number of children ever created, which is the next sequential suffix
+ * @param childrenCreated the number of children ever created or skipped, which is the next
+ *     sequential suffix
  */
 public record Stat(
     long createdRevision,
@@ -91,6 +92,10 @@ public record Stat(
 
   Stat childDeleted(long revision, long timeMillis) {
     return childrenChanged(revision, timeMillis, childrenCreated);
+  }
+
+  Stat sequenceSkipped(long revision, long timeMillis, int next) {
+    return childrenChanged(revision, timeMillis, Math.max(childrenCreated, next));
   }
 
   private Stat childrenChanged(long revision, long timeMillis, int newChildrenCreated) {

@@ -136,7 +136,8 @@ class GoldenFilesTest {
               new Change.Merge.Base(Path.of("/base"), List.of("b", "c.")),
               true),
           new Change.Prune(PATH),
-          new Change.Drop(PATH));
+          new Change.Drop(PATH),
+          new Change.SkipSequence(PATH, 300));
 
   private static final List<Command> COMMANDS =
       List.of(

@@ -40,7 +40,6 @@ import dev.muster.store.core.Limits;
 import dev.muster.store.replicated.write.Precondition;
 import io.smallrye.mutiny.Uni;
 import jakarta.validation.constraints.Max;
-import jakarta.validation.constraints.Min;
 import jakarta.ws.rs.BeanParam;
 import jakarta.ws.rs.DELETE;
 import jakarta.ws.rs.GET;
@@ -122,7 +121,6 @@ public class ConfigItemResource {
           @Nullable Boolean content,
       @Parameter(description = "Returns the content of this release")
           @RestQuery
-          @Min(1)
           @Max(Integer.MAX_VALUE)
           @Nullable Long release,
       @Parameter(description = "Returns the content at this time, such as `2026-01-31T14:05:00Z`")

@@ -16,9 +16,8 @@ public record NumberedPageParams(
         @Max(RequestLimits.PAGE_ITEMS_MAX)
         @DefaultValue("" + RequestLimits.PAGE_ITEMS_DEFAULT)
         int limit,
-    @Parameter(description = "Includes only lower numbers. Pass `next` of the previous page")
+    @Parameter(description = "Includes only the entries before this number. Pass `next` of the previous page")
         @RestQuery
-        @Min(1)
         @Nullable Long before) {
 
   public long upperBound() {

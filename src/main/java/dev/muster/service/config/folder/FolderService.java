@@ -4,6 +4,7 @@ import dev.muster.access.permission.Verb;
 import dev.muster.config.change.Blocker;
 import dev.muster.config.change.FolderItems;
 import dev.muster.config.change.HarmRule;
+import dev.muster.config.change.IncludeRewrites;
 import dev.muster.config.change.ItemChange;
 import dev.muster.config.change.Rename;
 import dev.muster.config.change.request.Submission;
@@ -11,6 +12,7 @@ import dev.muster.config.history.Origin;
 import dev.muster.config.history.Renaming;
 import dev.muster.config.item.Configs;
 import dev.muster.config.item.Content;
+import dev.muster.config.secret.Secrets;
 import dev.muster.error.MusterException;
 import dev.muster.service.Action;
 import dev.muster.service.Call;
@@ -29,6 +31,7 @@ import dev.muster.store.core.Path;
 import dev.muster.store.core.State;
 import io.smallrye.mutiny.Uni;
 import jakarta.inject.Singleton;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -50,12 +53,17 @@ public class FolderService {
           "request.bytes");
 
   private final ChangeService changes;
+  private final Secrets secrets;
 
-  FolderService(ChangeService changes) {
+  FolderService(ChangeService changes, Secrets secrets) {
     this.changes = changes;
+    this.secrets = secrets;
   }
 
-  /** Also requires the reveal permission on each secret's old name. */
+  /**
+   * Also requires the reveal permission on each secret's old name, and the rights to edit each item
+   * that includes a renamed one.
+   */
   public Uni<Versioned<Transfer>> rename(
       Call call, ItemKey from, String newName, TransferOptions options) {
     String namespace = from.namespace();
@@ -64,10 +72,14 @@ public class FolderService {
     Function<State, Uni<Versioned<Transfer>>> work =
         state -> {
           String message = "Rename %s to %s".formatted(from.name(), newName);
-          List<ItemChange> items = Rename.changes(state, namespace, renaming);
+          List<ItemChange> items = new ArrayList<>(Rename.changes(state, namespace, renaming));
           items.stream()
               .filter(change -> renaming.moves(change.item()))
               .forEach(change -> requireRevealIfSecret(call, state, namespace, change.item()));
+          for (var rewrite : IncludeRewrites.ofOtherItems(state, namespace, renaming, secrets)) {
+            requireMayRewrite(call, state, namespace, rewrite.item());
+            items.add(rewrite);
+          }
           ChangeOptions change = options.change().withDefaultRollout(state, namespace);
           Origin origin = Origin.DIRECT.withRenaming(renaming);
           Submission submission =
@@ -106,6 +118,18 @@ public class FolderService {
       Call call, Action action, ItemKey key, TransferOptions options) {
     return call.perform(options.dryRun() ? Action.IMPORT_OR_COPY_DRY_RUN : action, key.address())
         .requiring(Verb.READ, key.address());
+  }
+
+  private static void requireMayRewrite(Call call, State state, String namespace, String item) {
+    try {
+      call.requireOnUnnamedItem(Verb.READ, namespace, item);
+      call.requireOnUnnamedItem(Verb.PUBLISH, namespace, item);
+      requireRevealIfSecret(call, state, namespace, item);
+    } catch (MusterException denial) {
+      String advice =
+          " The rename must also edit a file that includes a renamed item. Ask someone who may edit both.";
+      throw new MusterException(denial.code(), denial.detail() + advice).with(denial.members());
+    }
   }
 
   private static void requireRevealIfSecret(Call call, State state, String namespace, String item) {

@@ -26,7 +26,7 @@ final class RenameWarnings {
         .distinct()
         .limit(NAMED_MAX)
         .map(
-            "The schema of '%s' stays under that name, and will not cover what is renamed."
+            "The schema of '%s' belongs to that folder, and will not cover what leaves it."
                 ::formatted);
   }
 
@@ -38,7 +38,8 @@ final class RenameWarnings {
             .toList();
     return Schemas.covering(state, namespace, item).stream()
         .filter(schema -> !kept.contains(schema.node().data()))
-        .map(Schemas.Schema::target);
+        .map(Schemas.Schema::target)
+        .filter(target -> !renaming.moves(target));
   }
 
   private static Stream<String> requests(Plan plan, Renaming renaming) {

@@ -1,6 +1,7 @@
 package dev.muster.service.config.history;
 
 import dev.muster.config.change.DirectChanges;
+import dev.muster.config.history.Past;
 import dev.muster.config.history.Releases;
 import dev.muster.config.history.Releases.Release;
 import dev.muster.config.item.Configs;
@@ -41,26 +42,15 @@ public class DiffService {
   }
 
   /** The release to compare with, or null for the preceding one, and the output options. */
-  public record DiffOptions(@Nullable Integer from, int contextLines, boolean rows) {}
+  public record DiffOptions(@Nullable Long from, int contextLines, boolean rows) {}
 
   private record Side(String label, @Nullable ReleaseSummary release, @Nullable Content content) {
     static final Side EMPTY = new Side("/dev/null", null, null);
-
-    boolean hasStoredContent() {
-      return release != null && content != null;
-    }
-
-    static Side of(ItemKey key, Release release) {
-      return new Side(
-          key.name() + " (release " + release.number() + ")",
-          ReleaseSummary.of(release),
-          release.action() == Releases.Action.DELETED ? null : release.itemContent());
-    }
   }
 
   /** Compares two releases. If {@code to} is null, it is the latest one. */
   public Uni<Versioned<Diff>> compare(
-      Call call, ItemKey key, @Nullable Integer to, DiffOptions options, ReadOptions read) {
+      Call call, ItemKey key, @Nullable Long to, DiffOptions options, ReadOptions read) {
     Function<State, Diff> reader =
         state -> {
           NamespaceChecks.requireExists(state, key.namespace());
@@ -68,10 +58,12 @@ public class DiffService {
               && Configs.find(state, key.namespace(), key.name()) == null) {
             throw HistoryService.noHistory(key);
           }
-          Side after = find(state, key, to, Long.MAX_VALUE);
+          Side after = find(call, state, key, to, Long.MAX_VALUE);
           Side before =
-              find(state, key, options.from, after.release == null ? 0 : after.release.release());
-          return diff(call, state, key, before, after, options);
+              after.release == null && options.from == null
+                  ? Side.EMPTY
+                  : find(call, state, key, options.from, after.release == null ? 0 : after.release.release());
+          return diff(state, key, before, after, options);
         };
     return call.perform(Action.READ, key.address())
         .run(() -> queries.readOnWorker(call, read, reader));
@@ -83,42 +75,44 @@ public class DiffService {
     Function<State, Diff> reader =
         state -> {
           NamespaceChecks.requireExists(state, key.namespace());
-          Side before = find(state, key, options.from, Long.MAX_VALUE);
+          Side before = find(call, state, key, options.from, Long.MAX_VALUE);
           Side after = new Side(key.name() + " (not published)", null, content);
-          return diff(call, state, key, before, after, options);
+          return diff(state, key, before, after, options);
         };
     return call.perform(Action.READ, key.address())
         .run(() -> queries.readOnWorker(call, read, reader));
   }
 
   /** Finds a release by number or, without one, the latest release before another. */
-  private static Side find(State state, ItemKey key, @Nullable Integer number, long before) {
+  private Side find(Call call, State state, ItemKey key, @Nullable Long number, long before) {
     if (number == null) {
-      var latest = Releases.page(state, key.namespace(), key.name(), before, 1).entries();
-      return latest.isEmpty() ? Side.EMPTY : Side.of(key, latest.get(0));
+      return Past.before(state, key.namespace(), key.name(), before)
+          .findFirst()
+          .map(entry -> read(call, state, key, entry))
+          .orElse(Side.EMPTY);
     }
     if (number == 0) {
       return Side.EMPTY;
     }
-    Release release = Releases.find(state, key.namespace(), key.name(), number);
-    if (release == null) {
+    Past.Entry entry = Past.find(state, key.namespace(), key.name(), number);
+    if (entry == null) {
       throw new MusterException(
           ErrorCode.UNKNOWN_RELEASE,
           "Release %s of '%s' does not exist or is no longer retained."
               .formatted(number, key.name()));
     }
-    return Side.of(key, release);
+    return read(call, state, key, entry);
   }
 
-  private Diff diff(Call call, State state, ItemKey key, Side from, Side to, DiffOptions options) {
-    if (from.hasStoredContent() || to.hasStoredContent()) {
-      SecretAccess.guardPast(call, state, key);
-    }
-    ContentDiff diff =
-        ContentDiff.between(
-            key.name(),
-            from.content == null ? null : secrets.decryptIfSecret(call, state, key, from.content),
-            to.content == null ? null : secrets.decryptIfSecret(call, state, key, to.content));
+  private Side read(Call call, State state, ItemKey key, Past.Entry entry) {
+    return new Side(
+        entry.name() + " (release " + entry.number() + ")",
+        ReleaseSummary.of(key.name(), entry),
+        entry.release().isDeletion() ? null : secrets.read(call, state, key, entry));
+  }
+
+  private Diff diff(State state, ItemKey key, Side from, Side to, DiffOptions options) {
+    ContentDiff diff = ContentDiff.between(key.name(), from.content, to.content);
     TextDiff lines = diff.lines();
     var keys = diff.keys();
     return new Diff(

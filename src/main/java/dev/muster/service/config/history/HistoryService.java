@@ -2,6 +2,7 @@ package dev.muster.service.config.history;
 
 import dev.muster.access.permission.Address;
 import dev.muster.access.permission.Verb;
+import dev.muster.config.ListPage;
 import dev.muster.config.change.DirectChanges;
 import dev.muster.config.change.HarmRule;
 import dev.muster.config.change.ItemChange;
@@ -10,6 +11,7 @@ import dev.muster.config.change.Rollback;
 import dev.muster.config.change.RollbackHarms;
 import dev.muster.config.history.Histories;
 import dev.muster.config.history.Origin;
+import dev.muster.config.history.Past;
 import dev.muster.config.history.Point;
 import dev.muster.config.history.Releases;
 import dev.muster.config.history.Releases.Release;
@@ -131,7 +133,7 @@ public class HistoryService {
         .run(() -> lists.poll(call, options, namespace, Releases::path, reader));
   }
 
-  /** Lists the releases with a number below {@code before}, newest first. */
+  /** Lists an item's releases under all of its names that precede a number, newest first. */
   public Uni<Versioned<ReleasePage>> releases(
       Call call, ItemKey key, long before, int limit, ReadOptions options) {
     Path path = Releases.path(key.namespace(), key.name());
@@ -145,11 +147,10 @@ public class HistoryService {
           return Observation.of(
               version,
               () -> {
-                var page = Releases.page(state, key.namespace(), key.name(), before, limit);
-                var found = page.entries().stream().map(ReleaseSummary::of).toList();
-
+                var page = ListPage.of(Past.before(state, key.namespace(), key.name(), before), limit);
+                var found = page.entries().stream().map(entry -> ReleaseSummary.of(key.name(), entry)).toList();
                 return new ReleasePage(
-                    key.namespace(), key.name(), found, page.next(Release::number), version);
+                    key.namespace(), key.name(), found, page.next(Past.Entry::number), version);
               });
         };
     return call.perform(Action.READ, key.address())

@@ -13,6 +13,7 @@ import dev.muster.config.history.ChangeRecord;
 import dev.muster.config.history.ItemDiff;
 import dev.muster.config.history.ItemDiff.Gap;
 import dev.muster.config.history.Origin;
+import dev.muster.config.history.Past;
 import dev.muster.config.history.Point;
 import dev.muster.config.history.Releases;
 import dev.muster.config.history.Releases.Release;
@@ -262,7 +263,8 @@ public class TimelineService {
     }
 
     private ItemDiff shownDiff(Entry entry, String item) {
-      if (Releases.wasSecret(state, namespace, item)) {
+      Stream<String> names = entry.record().origin().namesOf(item);
+      if (names.anyMatch(name -> Past.isSecret(state, namespace, name, entry.revision()))) {
         return ItemDiff.missing(Gap.SECRET);
       }
       if (diffCharsLeft > 0) {
@@ -279,7 +281,7 @@ public class TimelineService {
       Release release = entry.releases().get(item);
       if (release != null) {
         Release previous = Releases.find(state, namespace, item, release.number() - 1);
-        return previous != null || release.number() == 1
+        return previous != null || release.isFirst()
             ? ItemDiff.between(item, content(previous), content(release))
             : ItemDiff.missing(Gap.NOT_RETAINED);
       }

@@ -55,8 +55,8 @@ public record RequestedItem(
     boolean open = request.resolution() == null;
     Node current = Configs.find(state, namespace, item.name());
     Content content = item.content();
-    boolean secret =
-        (content != null && content.isEncrypted()) || item.becameSecret(state, namespace);
+    boolean isOfSecret = request.isSecret(state, namespace, item.name());
+    boolean secret = content != null && (content.isEncrypted() || isOfSecret);
     Payload payload = content == null || secret ? Payload.NONE : Payload.of(content.data());
     List<MetadataDiff> metadata =
         content == null
@@ -79,7 +79,7 @@ public record RequestedItem(
         item.origin() == 0 ? null : item.origin(),
         item.base(),
         open && item.isOutdated(state, namespace),
-        secret || Releases.wasSecret(state, namespace, item.name())
+        secret || isOfSecret
             ? null
             : diff(state, namespace, request, item),
         rejection == null ? null : rejection.detail(),

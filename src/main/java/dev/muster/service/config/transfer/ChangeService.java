@@ -150,9 +150,17 @@ public class ChangeService {
         effects.of(call, submission, options, checked.wasAnalyzed() ? Depth.ALL : Depth.CONTENTS);
     return Uni.createFrom()
         .completionStage(options.startsRollout() ? submission.runAndStart() : submission.run())
+        .invoke(outcome -> requireWritten(plan, outcome))
         .flatMap(outcome ->
             Workers.offload(() ->
                 result(call, Transfer.of(submission, source, options, outcome, found), outcome)));
+  }
+
+  /** A rename or a rollback is one transaction, so its rejection leaves nothing to finish. */
+  private static void requireWritten(Plan plan, Outcome outcome) {
+    if (plan.changeSet().origin().kind() == Origin.Kind.DIRECT && outcome.published().isEmpty()) {
+      Rejected.throwIfPresent(outcome.rejection());
+    }
   }
 
   /** Returns the dry run. The refusal of a harmful one has it as the member {@code transfer}. */

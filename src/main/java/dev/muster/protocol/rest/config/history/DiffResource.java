@@ -18,7 +18,6 @@ import dev.muster.service.config.history.DiffService.DiffOptions;
 import dev.muster.service.watch.ReadOptions;
 import io.smallrye.mutiny.Uni;
 import jakarta.validation.constraints.Max;
-import jakarta.validation.constraints.Min;
 import jakarta.ws.rs.BeanParam;
 import jakarta.ws.rs.DefaultValue;
 import jakarta.ws.rs.GET;
@@ -42,8 +41,7 @@ public class DiffResource {
   public record DiffParams(
       @Parameter(description = "A release number, or 0 for no content. Default: the preceding one")
           @RestQuery
-          @Min(0)
-          @Nullable Integer from,
+          @Nullable Long from,
       @Parameter(description = "The number of context lines around each change in `unified`")
           @RestQuery
           @Max(1_000)
@@ -66,8 +64,7 @@ public class DiffResource {
       @BeanParam ItemPath path,
       @Parameter(description = "A release number, or 0 for no content. Default: the latest one")
           @RestQuery
-          @Min(0)
-          @Nullable Integer to,
+          @Nullable Long to,
       @BeanParam DiffParams diff,
       @BeanParam ReadParams read) {
     return diffs.compare(call(), path.key(), to, diff.options(), read.options());

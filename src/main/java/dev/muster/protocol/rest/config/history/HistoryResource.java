@@ -24,7 +24,6 @@ import dev.muster.service.config.history.HistoryService;
 import dev.muster.service.config.history.HistoryService.HistoryPage;
 import dev.muster.service.config.history.HistoryService.ReleasePage;
 import io.smallrye.mutiny.Uni;
-import jakarta.validation.constraints.Min;
 import jakarta.ws.rs.BeanParam;
 import jakarta.ws.rs.DELETE;
 import jakarta.ws.rs.GET;
@@ -79,8 +78,8 @@ public class HistoryResource {
   @Statuses({201, 422})
   public Uni<Versioned<ItemWritten>> rollBack(
       @BeanParam ItemPath path,
-      @Parameter(required = true, description = "The release number") @RestQuery @Min(1)
-          @Nullable Integer rollback,
+      @Parameter(required = true, description = "The release number") @RestQuery
+          @Nullable Long rollback,
       @BeanParam AllowParam allow,
       @BeanParam Attribution attribution) {
     if (rollback == null) {

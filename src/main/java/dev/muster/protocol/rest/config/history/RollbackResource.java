@@ -115,8 +115,8 @@ public class RollbackResource {
   @Statuses({202, 422})
   public Uni<Versioned<Transfer>> rollBack(
       @BeanParam ItemPath path,
-      @Parameter(required = true, description = "The release number") @RestQuery @Min(1)
-          @Nullable Integer release,
+      @Parameter(required = true, description = "The release number") @RestQuery
+          @Nullable Long release,
       @BeanParam ChangeParams change,
       @BeanParam Attribution attribution) {
     if (release == null) {
