@@ -27,6 +27,10 @@ record Fixture(Path directory, RequestScript script, Map<String, String> expecte
    */
   private static final String RETAINED_COPY = "/namespaces/bridged/services/old/instances ";
 
+  private static final String RENAMED_PAST =
+      "/namespaces/renamed/(history/(third|new/a).yaml /(releases length|revision)"
+          + "|configs /items/(\\d/created|[01]/modified))";
+
   private static final String SESSIONS = "/sessions /sessions";
   private static final String HALTED_ROLLOUT = "/namespaces/halted/change-requests/1/progress ";
 
@@ -52,6 +56,8 @@ record Fixture(Path directory, RequestScript script, Map<String, String> expecte
         .forEach(service -> expected.remove("/namespaces/" + service + "/instances/a /revision"));
     // A silent client drops out of this count after a while. The list of failures keeps it.
     expected.remove(HALTED_ROLLOUT + "/applications/0/failed");
+    // Renamed items get their earlier releases and dates, which MigrationsTest checks.
+    expected.keySet().removeIf(key -> key.matches(RENAMED_PAST));
     if (!name.equals("log.zip")) {
       expected.keySet().removeIf(key -> key.startsWith(RETAINED_COPY));
     }

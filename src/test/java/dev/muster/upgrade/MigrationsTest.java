@@ -7,12 +7,24 @@ import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.muster.config.change.ChangeSet;
+import dev.muster.config.change.CheckedPlan;
+import dev.muster.config.change.DirectChanges;
+import dev.muster.config.change.Planner;
+import dev.muster.config.change.Rename;
+import dev.muster.config.history.ItemDates;
+import dev.muster.config.history.Origin;
+import dev.muster.config.history.Past;
 import dev.muster.config.history.Releases;
+import dev.muster.config.history.Renaming;
 import dev.muster.config.item.Configs;
 import dev.muster.config.item.Content;
+import dev.muster.config.item.Publication;
 import dev.muster.config.namespace.Namespaces;
+import dev.muster.config.schema.Schemas;
 import dev.muster.config.secret.MasterKeys;
 import dev.muster.config.secret.Secrets;
+import dev.muster.config.write.PlanWriter;
 import dev.muster.discovery.instance.InstanceKey;
 import dev.muster.discovery.instance.InstanceStatus;
 import dev.muster.store.core.Bytes;
@@ -20,9 +32,11 @@ import dev.muster.store.core.Change;
 import dev.muster.store.core.Command;
 import dev.muster.store.core.Feature;
 import dev.muster.store.core.Limits;
+import dev.muster.store.core.Node;
 import dev.muster.store.core.NodeLifetime;
 import dev.muster.store.core.Path;
 import dev.muster.store.core.Reply;
+import dev.muster.store.core.State;
 import dev.muster.store.leader.LeaderTerm;
 import dev.muster.store.replicated.ClusterMembership.Role;
 import dev.muster.store.replicated.ClusterStatus;
@@ -46,6 +60,7 @@ class MigrationsTest {
   private static final String ITEM = "cart.properties";
 
   private LocalStore store;
+  private long millis = 1_000;
 
   @AfterEach
   void close() {
@@ -111,9 +126,55 @@ class MigrationsTest {
     assertNotNull(store.local().tree().find(Releases.path("n", ITEM)));
   }
 
+  @Test
+  void anItemThatTheLastReleaseHasRenamedGetsItsPastDatesAndSchema() {
+    open(Feature.SAFE_DEFAULTS);
+    markAsFinished();
+    long first = publish("old/a.json", "{}");
+    millis = 2_000;
+    long second = publish("old/a.json", "{ }");
+    millis = 3_000;
+    long rename = rename("old", "mid");
+    millis = 4_000;
+    rename("mid", "new");
+    put(Schemas.path("n", "old"), Bytes.utf8("{}"), Schemas.attributes(Schemas.Scope.PREFIX, true));
+    // That release reads these attributes as numbers.
+    assertEquals(
+        Map.of("former.old/a.json", "" + second, "former.mid/a.json", "" + rename),
+        store.local().tree().find(Releases.path("n", "new/a.json")).attributes());
+
+    upgrade(ALL);
+
+    State state = store.local();
+    assertEquals(
+        List.of(1L, -rename, -second, -first),
+        Past.of(state, "n", "new/a.json").stream().map(Past.Entry::number).toList());
+    Node item = Configs.find(state, "n", "new/a.json");
+    assertEquals(1_000, ItemDates.createdMillis(state, "n", "new/a.json", item));
+    assertEquals(2_000, ItemDates.modifiedMillis(state, "n", "new/a.json", item));
+    assertEquals(Set.of("new"), state.tree().children(Schemas.path("n")).keySet());
+  }
+
+  private long publish(String item, String json) {
+    new DirectChanges(store)
+        .put("n", item, "application/json", Bytes.utf8(json), Publication.ANONYMOUS, new Precondition.None())
+        .join();
+    return store.local().revision();
+  }
+
+  private long rename(String from, String to) {
+    var renaming = new Renaming(from, to);
+    var changeSet =
+        new ChangeSet("n", Rename.changes(store.local(), "n", renaming), Publication.ANONYMOUS)
+            .withOrigin(Origin.DIRECT.withRenaming(renaming));
+    var planner = new Planner(new Secrets(MasterKeys.NONE));
+    PlanWriter.run(store, state -> CheckedPlan.of(planner.plan(state, changeSet)).toWrite()).join();
+    return store.local().revision();
+  }
+
   private void open(Feature last) {
     var features = EnumSet.range(Feature.BASELINE, last);
-    store = new LocalStore(() -> 1_000, Runnable::run, LocalStore.emptyWith(features));
+    store = new LocalStore(() -> millis, Runnable::run, LocalStore.emptyWith(features));
     new Namespaces(store).put("n", "", new Precondition.None()).join();
   }
 

@@ -135,13 +135,17 @@ public class PublishService {
   /** Publishes an earlier release as a new one. */
   public Uni<Versioned<ItemWritten>> rollBack(
       Call call, ItemKey key, long release, Precondition precondition) {
+    // The release may be stored under one of the item's former names.
+    Predicate<String> mayReveal =
+        item -> SecretAccess.tryReveal(call, new ItemKey(key.namespace(), item));
     return write(
         call,
         Action.CONFIG_RESTORE,
         key,
         false,
         writer ->
-            revealing(call, key, writer)
+            writer
+                .with(changeSet -> changeSet.withReveal(mayReveal))
                 .rollback(key.namespace(), key.name(), release, call.publication(), precondition));
   }
 
@@ -185,13 +189,6 @@ public class PublishService {
   }
 
   private static DirectChanges revealing(Call call, ItemKey key, DirectChanges writer) {
-    // A rollback may also read a release under one of the item's former names.
-    Predicate<String> mayReveal =
-        item ->
-            item.equals(key.name())
-                || SecretAccess.tryReveal(call, new ItemKey(key.namespace(), item));
-    return SecretAccess.tryReveal(call, key)
-        ? writer.with(changeSet -> changeSet.withReveal(mayReveal))
-        : writer;
+    return SecretAccess.tryReveal(call, key) ? writer.withRevealPermission() : writer;
   }
 }

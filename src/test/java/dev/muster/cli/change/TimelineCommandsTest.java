@@ -64,12 +64,13 @@ class TimelineCommandsTest extends CliFixture {
   }
 
   @Test
-  void aRenameLeadsToBothHistoriesAndIsUndone() throws IOException {
+  void aRenameKeepsTheHistoryAndIsUndone() throws IOException {
     put("cart.yml", "pool: 1");
     assertContains(
         "not yet applied", ok("config", "rename", "cart.yml", "b.yml", "--dry-run").out());
     assertContains("1 created", ok("config", "rename", "cart.yml", "team/my cart.yml").out());
-    assertContains("config history cart.yml", ok("config", "history", "team/my cart.yml").err());
+    assertContains("FORMER-NAME", ok("config", "history", "team/my cart.yml").out());
+    exits(0, "config", "diff", "team/my cart.yml", "--from", "1");
     assertContains("config history team/my\\ cart.yml", ok("config", "history", "cart.yml").err());
 
     var change = ok("changes", "--json").json().path(0);
@@ -77,6 +78,20 @@ class TimelineCommandsTest extends CliFixture {
     ok("config", "undo", change.path("revision").asText());
     assertEquals("pool: 1", ok("config", "get", "cart.yml").out());
     exits(1, "config", "get", "team/my cart.yml");
+  }
+
+  @Test
+  void aReleaseWithANegativeNumberIsRestored() throws IOException {
+    put("cart.yml", "pool: 0");
+    ok("config", "delete", "cart.yml");
+    put("draft.yml", "pool: 1");
+    put("draft.yml", "pool: 2");
+    ok("config", "rename", "draft.yml", "cart.yml");
+    String first = ok("config", "history", "cart.yml", "--json").json().at("/2/release").asText();
+
+    exits(3, "config", "diff", "cart.yml", "--from", first);
+    assertEquals(usedNamespace(), ok("config", "rollback", "cart.yml", first).err());
+    assertEquals("pool: 1", ok("config", "get", "cart.yml").out());
   }
 
   @Test

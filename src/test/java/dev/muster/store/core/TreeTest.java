@@ -122,6 +122,19 @@ class TreeTest {
   }
 
   @Test
+  void aSequenceSkipsOnlyForwardAndNeedsItsFeature() {
+    Path parent = Path.of("/big");
+    State state = stateWithChildren("/big", 3);
+    new StateFixture(state)
+        .assertRejected(RejectionReason.NOT_PERMITTED, new Change.SkipSequence(parent, 9));
+    Draft draft = new Draft(state);
+    draft.enable(Feature.FULL_HISTORY);
+    assertNull(new Change.SkipSequence(parent, 9).applyTo(draft));
+    assertNull(new Change.SkipSequence(parent, 5).applyTo(draft));
+    assertEquals(9, draft.find(parent).stat().childrenCreated());
+  }
+
+  @Test
   void dropNeedsItsFeature() {
     StateFixture fixture = new StateFixture(stateWithChildren("/big", 1));
     fixture.assertRejected(RejectionReason.NOT_PERMITTED, new Change.Drop(Path.of("/big")));

@@ -76,7 +76,7 @@ class RenameTest extends PipelineFixture {
     return Objects.requireNonNull(Releases.latest(store.local(), "n", item));
   }
 
-  private Map<String, Long> formerNames(String item) {
+  private Set<String> formerNames(String item) {
     return FormerNames.of(store.local(), "n", item);
   }
 
@@ -92,7 +92,7 @@ class RenameTest extends PipelineFixture {
     assertEquals(to, latest(from).renamedTo());
     assertEquals(from, latest(to).renamedFrom());
     assertEquals(latest(from).revision(), latest(to).revision());
-    assertEquals(latest(to).revision(), formerNames(to).get(from));
+    assertTrue(formerNames(to).contains(from));
   }
 
   private void assertRebaseRefused(long request, String reason) {
@@ -227,20 +227,17 @@ class RenameTest extends PipelineFixture {
   }
 
   @Test
-  void formerNamesOutliveTheRenamingReleaseAndTheMiddleOfAChain() {
+  void formerNamesOutliveTheMiddleOfAChain() {
     put("a", "1");
-    long first = rename("a", "b");
-    long second = rename("b", "c");
+    rename("a", "b");
+    rename("b", "c");
     put("a", "another item");
-    put("c", "2");
-    purge("c");
-    assertNull(latest("c").renamedFrom());
-    assertEquals(Map.of("a", first, "b", second), formerNames("c"));
-    assertEquals(Map.of(), formerNames("a"));
+    assertEquals(Set.of("a", "b"), formerNames("c"));
+    assertEquals(Set.of(), formerNames("a"));
     purge("b");
-    assertEquals(Map.of("a", first), formerNames("c"));
+    assertEquals(Set.of("a"), formerNames("c"));
     purge("a");
-    assertEquals(Map.of(), formerNames("c"));
+    assertEquals(Set.of(), formerNames("c"));
   }
 
   @Test
@@ -248,13 +245,13 @@ class RenameTest extends PipelineFixture {
     put("a", "1");
     long start = store.local().revision();
     rename("a", "b");
-    long back = rename("b", "a");
-    assertEquals(Map.of("b", back), formerNames("a"));
+    rename("b", "a");
+    assertEquals(Set.of("b"), formerNames("a"));
     rename("a", "c");
-    long last = rename("c", "d");
+    rename("c", "d");
     var changes = new Rollback(store.local(), "n").to(Point.ofRevision(start), null, true);
-    long rollback = prepare(changes, DIRECT).run().join().revision();
-    assertEquals(Map.of("b", back, "c", last, "d", rollback), formerNames("a"));
+    prepare(changes, DIRECT).run().join();
+    assertEquals(Set.of("b", "c", "d"), formerNames("a"));
   }
 
   @Test
@@ -264,7 +261,7 @@ class RenameTest extends PipelineFixture {
     var rollouts = new RolloutWriter(store, secrets);
     publish(request);
     assertInstanceOf(WriteResult.Deleted.class, rollouts.abort("n", "a", ANN, ANY).join());
-    assertEquals(Map.of(), formerNames("b"));
+    assertEquals(Set.of(), formerNames("b"));
     publish(request);
     assertEquals(Set.of("a"), contents().keySet());
     assertEquals(

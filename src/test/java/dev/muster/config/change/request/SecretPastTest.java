@@ -14,6 +14,7 @@ import dev.muster.config.change.SecretPast;
 import dev.muster.config.harm.Harm;
 import dev.muster.config.history.ChangeRecord;
 import dev.muster.config.history.Origin;
+import dev.muster.config.history.Past;
 import dev.muster.config.history.Releases;
 import dev.muster.config.history.Releases.Release;
 import dev.muster.config.history.Renaming;
@@ -28,6 +29,7 @@ import dev.muster.config.secret.Encryptor;
 import dev.muster.config.secret.MasterKeys;
 import dev.muster.config.secret.Secrets;
 import dev.muster.config.secret.TestMasterKeys;
+import dev.muster.error.ErrorCode;
 import dev.muster.format.selector.Selector;
 import dev.muster.store.core.Command;
 import dev.muster.store.core.Node;
@@ -36,6 +38,8 @@ import dev.muster.store.leader.LeaderTerm;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests that an item's past is encrypted when the item becomes a secret. */
 class SecretPastTest extends ChangeRequestFixture {
@@ -253,6 +257,57 @@ class SecretPastTest extends ChangeRequestFixture {
     assertEquals(List.of(), plainCopies());
     assertEquals(PASSWORD, decrypt("old", release("old", 1).itemContent()));
     assertEquals("another item", release("old", 3).content().utf8());
+  }
+
+  @ParameterizedTest
+  @CsvSource({"old, new", "new, old"})
+  void anOldNameThatIsRestoredByHandLeavesNoCopy(String kept, String deleted) {
+    put(configs, "old", PASSWORD).join();
+    publish(requestRename("old", "new"));
+    put(configs, "old", PASSWORD).join();
+
+    WriteResult early = writer.put("n", kept, content("rotated"), SECRET, ANN, NONE).join();
+    assertEquals(
+        ErrorCode.INAPPLICABLE_CHANGE, assertInstanceOf(WriteResult.Rejected.class, early).code());
+    configs.delete("n", deleted, ANN, NONE).join();
+    makeSecret(kept);
+
+    assertAllCopiesHidden();
+    assertTrue(encryptor.catchUp());
+    assertEquals(List.of(), plainCopies());
+  }
+
+  @Test
+  void aNewSecretUnderTheOldNameLeavesTheRenamedItemPlain() {
+    put(configs, "old", "harmless").join();
+    publish(requestRename("old", "new"));
+    makeSecret("old");
+
+    assertTrue(encryptor.catchUp());
+
+    assertFalse(Past.isSecret(store.local(), "n", "new", release("new", 2).revision()));
+    assertEquals("harmless", release("new", 2).content().utf8());
+  }
+
+  @Test
+  void everyFormerNameIsHiddenBeforeItIsEncrypted() {
+    put(configs, "a", PASSWORD).join();
+    publish(requestRename("a", "b"));
+    publish(requestRename("b", "c"));
+    put(configs, "a", "another item").join();
+    requestRename("c", "d");
+    makeSecret("c");
+
+    assertAllCopiesHidden();
+    assertFalse(Past.isSecret(store.local(), "n", "a", release("a", 3).revision()));
+  }
+
+  private void assertAllCopiesHidden() {
+    assertFalse(plainCopies().isEmpty());
+    for (Path copy : plainCopies()) {
+      Node node = store.local().tree().find(copy);
+      assertTrue(SecretPast.contains(store.local(), copy, node), copy::toString);
+    }
   }
 
   @Test

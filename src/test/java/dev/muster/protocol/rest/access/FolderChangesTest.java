@@ -9,15 +9,19 @@ import static org.hamcrest.Matchers.hasItem;
 import static org.hamcrest.Matchers.not;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import dev.muster.cluster.Await;
 import dev.muster.config.ConfigLimits;
 import dev.muster.protocol.rest.TokensOnly;
 import io.quarkus.test.junit.QuarkusTest;
 import io.quarkus.test.junit.TestProfile;
 import io.restassured.http.ContentType;
 import io.restassured.response.ValidatableResponse;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -97,7 +101,12 @@ class FolderChangesTest extends AccessFixture {
     as(heir)
         .get(url("/history/new/db.yaml"))
         .then()
-        .body("releases.renamedFrom", contains("old/db.yaml"));
+        .body("releases.release", contains(3, 2, 1))
+        .body("releases.formerName", contains(null, "old/db.yaml", "old/db.yaml"));
+    as(heir).get(url("/configs/new/db.yaml?release=1")).then().statusCode(403);
+    as(heir).get(url("/diff/new/db.yaml?from=1")).then().statusCode(403);
+    post(heir, "/history/new/db.yaml?rollback=1").statusCode(403);
+    post(heir, "/rollback/new/db.yaml?release=1").statusCode(403);
     as(heir).get(url("/history/old/db.yaml")).then().statusCode(403);
     as(heir).get(url("/configs/old/db.yaml?release=1")).then().statusCode(403);
     as(admin)
@@ -105,6 +114,95 @@ class FolderChangesTest extends AccessFixture {
         .then()
         .body("records.action", hasItem("config.rename"))
         .body(containsString("\"to\":\"new\""));
+  }
+
+  @Test
+  void aRenamedItemHasOneHistoryAndKeepsItsDates() {
+    put("a.yaml?secret=true", "password: first");
+    put("a.yaml", "password: second");
+    String dates = "items.collect { [it.created, it.modified] }";
+    List<Object> before = as(admin).get(url("/configs")).path(dates);
+    post(admin, "/rename/a.yaml?to=b.yaml").statusCode(200);
+
+    as(admin).get(url("/configs")).then().body(dates, equalTo(before));
+    as(admin)
+        .get(url("/diff/b.yaml?from=1"))
+        .then()
+        .body("unified", containsString("-password: first"))
+        .body("from.formerName", equalTo("a.yaml"));
+    post(admin, "/history/a.yaml?rollback=1").body("code", equalTo("inapplicable-change"));
+    post(admin, "/history/b.yaml?rollback=1").statusCode(200).body("release", equalTo(4));
+    assertEquals("password: first", as(admin).get(url("/configs/b.yaml")).asString());
+  }
+
+  @Test
+  void releasesWhoseNumbersAreTakenCanBePagedComparedAndRestored() {
+    put("b.yaml", "of: b");
+    as(admin).delete(url("/configs/b.yaml")).then().statusCode(200);
+    put("a.yaml", "pool: 1");
+    put("a.yaml", "pool: 2");
+    post(admin, "/rename/a.yaml?to=b.yaml").statusCode(200);
+
+    int next = as(admin).get(url("/history/b.yaml?limit=2")).path("next");
+    List<Integer> rest = as(admin).get(url("/history/b.yaml?before=" + next)).path("releases.release");
+    assertEquals(List.of(2, 1), rest.subList(1, 3));
+    int first = rest.getFirst();
+    assertEquals("of: b", as(admin).get(url("/configs/b.yaml?release=1")).asString());
+    assertEquals("pool: 1", as(admin).get(url("/configs/b.yaml?release=" + first)).asString());
+    as(admin).get(url("/diff/b.yaml?from=" + first)).then().body(containsString("-pool: 1"));
+    post(admin, "/rollback/b.yaml?release=" + first).statusCode(200);
+    assertEquals("pool: 1", as(admin).get(url("/configs/b.yaml")).asString());
+  }
+
+  @Test
+  void noFormerNameShowsASecretFromTheResponseOn() {
+    put("old/a.yaml", "password: hunter2");
+    put("old/reused.yaml", "password: hunter2");
+    post(admin, "/rename/old?to=new").statusCode(200);
+    put("old/reused.yaml", "another: item");
+    String reader = token("read", "read");
+
+    for (String name : List.of("a.yaml", "reused.yaml")) {
+      put("new/" + name + "?secret=true", "password: hunter2");
+      as(reader).get(url("/configs/old/" + name + "?release=1")).then().statusCode(403);
+      as(reader).get(url("/diff/old/" + name + "?from=1&to=2")).then().statusCode(403);
+    }
+    as(reader).get(url("/changes?diff=true")).then().statusCode(200).body(not(containsString("hunter2")));
+    as(reader).get(url("/configs/old/reused.yaml?release=3")).then().statusCode(200);
+  }
+
+  @Test
+  void includesAreRewrittenIfTheCallerMayEditThem() {
+    put("old/db.yaml", "db: prod");
+    put("cart.yaml", "muster.include: old/db.yaml");
+    post(token("read,publish", "read,publish"), "/rename/old?to=new")
+        .statusCode(403)
+        .body(not(containsString("cart")));
+    post(admin, "/rename/old?to=new&dryRun=true&diff=true")
+        .body("steps.unified", hasItem(containsString("+muster.include: new/db.yaml")));
+    post(admin, "/rename/old?to=new").statusCode(200).body("replaced", equalTo(1));
+  }
+
+  @Test
+  void theLoserOfTwoRenamesGetsAConflict() {
+    var losses = new ArrayList<String>();
+    // The loser gets 404 if it starts late, so this repeats until both have planned in time.
+    Await.until(
+        "two renames overlap",
+        () -> {
+          String name = uniqueName("item");
+          put(name, "a: 1");
+          Stream.of("x", "y")
+              .map(suffix -> "/rename/%s?to=%s%s".formatted(name, name, suffix))
+              .map(path -> CompletableFuture.supplyAsync(() -> post(admin, path).extract(), Thread::startVirtualThread))
+              .toList()
+              .stream()
+              .map(CompletableFuture::join)
+              .filter(response -> response.statusCode() != 200 && response.statusCode() != 404)
+              .forEach(response -> losses.add(response.path("code")));
+          return !losses.isEmpty();
+        });
+    assertEquals(List.of("revision-conflict"), losses);
   }
 
   @Test
@@ -124,10 +222,15 @@ class FolderChangesTest extends AccessFixture {
     schema("old", "a");
     schema("same", "a");
     schema("strict", "b");
-    post(admin, "/rename/old?to=strict").statusCode(422).body("code", equalTo("schema-violation"));
-    post(admin, "/rename/old?to=same&dryRun=true")
-        .body("warnings", not(hasItem(containsString("schema"))));
-    post(admin, "/rename/old?to=new&dryRun=true")
+    post(admin, "/rename/old?to=strict/old")
+        .statusCode(422)
+        .body("code", equalTo("schema-violation"));
+    for (String to : List.of("same", "new")) {
+      post(admin, "/rename/old?dryRun=true&to=" + to)
+          .statusCode(200)
+          .body("warnings", not(hasItem(containsString("schema"))));
+    }
+    post(admin, "/rename/old/a.yaml?to=a.yaml&dryRun=true")
         .body("warnings", hasItem(containsString("schema of 'old'")));
 
     as(admin).contentType(ContentType.JSON).body("{\"approvals\": 1}").put(url(""));
