@@ -14,6 +14,7 @@ import dev.muster.config.WriteResult;
 import dev.muster.config.WriteResult.Rejected;
 import dev.muster.config.change.ChangeSet;
 import dev.muster.config.change.FolderItems;
+import dev.muster.config.change.IncludeRewrites;
 import dev.muster.config.change.ItemChange;
 import dev.muster.config.change.Rename;
 import dev.muster.config.change.Rollback;
@@ -404,7 +405,8 @@ final class RandomOperations implements AutoCloseable {
 
   private void rename(String from, String to, Publication by) {
     var renaming = new Renaming(from, to);
-    List<ItemChange> changes = Rename.changes(state(), "n", renaming);
+    List<ItemChange> changes = new ArrayList<>(Rename.changes(state(), "n", renaming));
+    changes.addAll(IncludeRewrites.ofOtherItems(state(), "n", renaming, fixture.secrets));
     submit(new ChangeSet("n", changes, by).withOrigin(Origin.DIRECT.withRenaming(renaming)));
   }
 

@@ -47,7 +47,7 @@ record Batch(CheckedPlan part, List<Change> alongside) {
     }
     boolean fills = isMarked || state.tree().children(NamespaceNodes.configs(namespace)).isEmpty();
     List<Change> last = fills ? ending : more;
-    List<List<Step>> groups = StepGroups.of(whole);
+    List<List<Step>> groups = StepGroups.ordered(whole);
     UnfinishedChange.Progress progress = progress(whole, groups);
     boolean recordsProgress =
         !onlyDeletes(whole) || ChangeRecord.hasRoom(state, Limits.NODE_DATA_BYTES_MAX);
@@ -74,7 +74,7 @@ record Batch(CheckedPlan part, List<Change> alongside) {
   /** Throws as {@link #split} would, for a plan that has not been checked yet. */
   static void checkSize(Plan whole) {
     if (!fits(whole, List.of())) {
-      List<List<Step>> groups = StepGroups.of(whole);
+      List<List<Step>> groups = StepGroups.unordered(whole);
       List<Change> record = progress(whole, groups).after(0);
       groups.forEach(group -> requireFit(whole.withSteps(group), record));
     }

@@ -38,9 +38,9 @@ final class StepGroups {
   private StepGroups() {}
 
   /** Returns the groups in the order of their publication. Call it on a worker. */
-  static List<List<Step>> of(Plan plan) {
+  static List<List<Step>> ordered(Plan plan) {
     var groups = new StepGroups();
-    for (List<Step> group : byProcess(plan)) {
+    for (List<Step> group : unordered(plan)) {
       group.forEach(step -> groups.groupOfItem.put(step.item(), group));
     }
     groups.addPredecessors(plan);
@@ -48,7 +48,8 @@ final class StepGroups {
     return groups.ordered;
   }
 
-  private static List<List<Step>> byProcess(Plan plan) {
+  /** Returns the groups without parsing their files. Call it on a worker. */
+  static List<List<Step>> unordered(Plan plan) {
     Map<String, Collection<String>> readers = new HashMap<>();
     int number = 0;
     for (Set<String> items : PlanReaders.byProcess(plan)) {

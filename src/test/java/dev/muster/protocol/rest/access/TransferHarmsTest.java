@@ -323,7 +323,7 @@ class TransferHarmsTest extends AccessFixture {
     String etag = as(admin).get(path).header("ETag");
     var waiting =
         CompletableFuture.supplyAsync(
-            () -> as(admin).header("If-None-Match", etag).header("Muster-Client", "refilled-1").get(path + "?wait=30"));
+            () -> as(admin).header("If-None-Match", etag).header("Muster-Client", "refilled-1").header("Prefer", "wait=30").get(path));
     Await.until(
         "the poll waits",
         () ->
