@@ -7172,7 +7172,7 @@ export interface components {
             applications: string[];
             /** @description What the change would do */
             detail: string;
-            /** @description One of `break`, `empty`, `delete`, `shared`, `secret` and `overwrite` */
+            /** @description One of `break`, `drop`, `empty`, `delete`, `shared`, `secret` and `overwrite` */
             harm: string;
             /** @description The first 100 items that cause the harm or suffer it */
             items: string[];
@@ -12151,7 +12151,7 @@ export interface operations {
     createChangeRequest: {
         parameters: {
             query?: {
-                /** @description The harms that the change may do, separated by commas: `break`, `empty`, `delete`, `shared`, `secret` or `overwrite`. The change and the audit log record them */
+                /** @description The harms that the change may do, separated by commas: `break`, `drop`, `empty`, `delete`, `shared`, `secret` or `overwrite`. The change and the audit log record them */
                 allow?: string;
                 /** @description The author of the change, recorded in the history */
                 author?: string;
@@ -12256,7 +12256,7 @@ export interface operations {
     replaceChangeRequest: {
         parameters: {
             query?: {
-                /** @description The harms that the change may do, separated by commas: `break`, `empty`, `delete`, `shared`, `secret` or `overwrite`. The change and the audit log record them */
+                /** @description The harms that the change may do, separated by commas: `break`, `drop`, `empty`, `delete`, `shared`, `secret` or `overwrite`. The change and the audit log record them */
                 allow?: string;
                 /** @description The author of the change, recorded in the history */
                 author?: string;
@@ -12311,7 +12311,7 @@ export interface operations {
             query: {
                 /** @description The action to perform */
                 action: "approve" | "unapprove" | "reject" | "comment" | "rebase" | "publish";
-                /** @description The harms that the change may do, separated by commas: `break`, `empty`, `delete`, `shared`, `secret` or `overwrite`. The change and the audit log record them */
+                /** @description The harms that the change may do, separated by commas: `break`, `drop`, `empty`, `delete`, `shared`, `secret` or `overwrite`. The change and the audit log record them */
                 allow?: string;
                 /** @description Schedules the publication, for example `2027-01-31T06:00:00Z` */
                 at?: string;
@@ -12686,7 +12686,7 @@ export interface operations {
     putConfig: {
         parameters: {
             query?: {
-                /** @description The harms that the change may do, separated by commas: `break`, `empty`, `delete`, `shared`, `secret` or `overwrite`. The change and the audit log record them */
+                /** @description The harms that the change may do, separated by commas: `break`, `drop`, `empty`, `delete`, `shared`, `secret` or `overwrite`. The change and the audit log record them */
                 allow?: string;
                 /** @description The author of the change, recorded in the history */
                 author?: string;
@@ -12794,7 +12794,7 @@ export interface operations {
     deleteConfig: {
         parameters: {
             query?: {
-                /** @description The harms that the change may do, separated by commas: `break`, `empty`, `delete`, `shared`, `secret` or `overwrite`. The change and the audit log record them */
+                /** @description The harms that the change may do, separated by commas: `break`, `drop`, `empty`, `delete`, `shared`, `secret` or `overwrite`. The change and the audit log record them */
                 allow?: string;
                 /** @description The author of the change, recorded in the history */
                 author?: string;
@@ -12898,7 +12898,7 @@ export interface operations {
     patchConfig: {
         parameters: {
             query?: {
-                /** @description The harms that the change may do, separated by commas: `break`, `empty`, `delete`, `shared`, `secret` or `overwrite`. The change and the audit log record them */
+                /** @description The harms that the change may do, separated by commas: `break`, `drop`, `empty`, `delete`, `shared`, `secret` or `overwrite`. The change and the audit log record them */
                 allow?: string;
                 /** @description The author of the change, recorded in the history */
                 author?: string;
@@ -12962,7 +12962,7 @@ export interface operations {
     copyConfigs: {
         parameters: {
             query: {
-                /** @description The harms that the change may do, separated by commas: `break`, `empty`, `delete`, `shared`, `secret` or `overwrite`. The change and the audit log record them */
+                /** @description The harms that the change may do, separated by commas: `break`, `drop`, `empty`, `delete`, `shared`, `secret` or `overwrite`. The change and the audit log record them */
                 allow?: string;
                 /** @description The author of the change, recorded in the history */
                 author?: string;
@@ -13288,7 +13288,7 @@ export interface operations {
     deleteFolder: {
         parameters: {
             query?: {
-                /** @description The harms that the change may do, separated by commas: `break`, `empty`, `delete`, `shared`, `secret` or `overwrite`. The change and the audit log record them */
+                /** @description The harms that the change may do, separated by commas: `break`, `drop`, `empty`, `delete`, `shared`, `secret` or `overwrite`. The change and the audit log record them */
                 allow?: string;
                 /** @description The author of the change, recorded in the history */
                 author?: string;
@@ -14639,7 +14639,7 @@ export interface operations {
     rollBackConfig: {
         parameters: {
             query: {
-                /** @description The harms that the change may do, separated by commas: `break`, `empty`, `delete`, `shared`, `secret` or `overwrite`. The change and the audit log record them */
+                /** @description The harms that the change may do, separated by commas: `break`, `drop`, `empty`, `delete`, `shared`, `secret` or `overwrite`. The change and the audit log record them */
                 allow?: string;
                 /** @description The author of the change, recorded in the history */
                 author?: string;
@@ -14749,7 +14749,7 @@ export interface operations {
     importConfigs: {
         parameters: {
             query?: {
-                /** @description The harms that the change may do, separated by commas: `break`, `empty`, `delete`, `shared`, `secret` or `overwrite`. The change and the audit log record them */
+                /** @description The harms that the change may do, separated by commas: `break`, `drop`, `empty`, `delete`, `shared`, `secret` or `overwrite`. The change and the audit log record them */
                 allow?: string;
                 /** @description The author of the change, recorded in the history */
                 author?: string;
@@ -15429,7 +15429,7 @@ export interface operations {
     putMetadata: {
         parameters: {
             query?: {
-                /** @description The harms that the change may do, separated by commas: `break`, `empty`, `delete`, `shared`, `secret` or `overwrite`. The change and the audit log record them */
+                /** @description The harms that the change may do, separated by commas: `break`, `drop`, `empty`, `delete`, `shared`, `secret` or `overwrite`. The change and the audit log record them */
                 allow?: string;
                 /** @description The author of the change, recorded in the history */
                 author?: string;
@@ -15641,7 +15641,7 @@ export interface operations {
     promoteConfigs: {
         parameters: {
             query: {
-                /** @description The harms that the change may do, separated by commas: `break`, `empty`, `delete`, `shared`, `secret` or `overwrite`. The change and the audit log record them */
+                /** @description The harms that the change may do, separated by commas: `break`, `drop`, `empty`, `delete`, `shared`, `secret` or `overwrite`. The change and the audit log record them */
                 allow?: string;
                 /** @description The author of the change, recorded in the history */
                 author?: string;
@@ -15780,7 +15780,7 @@ export interface operations {
     putProperty: {
         parameters: {
             query: {
-                /** @description The harms that the change may do, separated by commas: `break`, `empty`, `delete`, `shared`, `secret` or `overwrite`. The change and the audit log record them */
+                /** @description The harms that the change may do, separated by commas: `break`, `drop`, `empty`, `delete`, `shared`, `secret` or `overwrite`. The change and the audit log record them */
                 allow?: string;
                 /** @description The author of the change, recorded in the history */
                 author?: string;
@@ -15846,7 +15846,7 @@ export interface operations {
     deleteProperty: {
         parameters: {
             query: {
-                /** @description The harms that the change may do, separated by commas: `break`, `empty`, `delete`, `shared`, `secret` or `overwrite`. The change and the audit log record them */
+                /** @description The harms that the change may do, separated by commas: `break`, `drop`, `empty`, `delete`, `shared`, `secret` or `overwrite`. The change and the audit log record them */
                 allow?: string;
                 /** @description The author of the change, recorded in the history */
                 author?: string;
@@ -16325,7 +16325,7 @@ export interface operations {
     renameConfigs: {
         parameters: {
             query: {
-                /** @description The harms that the change may do, separated by commas: `break`, `empty`, `delete`, `shared`, `secret` or `overwrite`. The change and the audit log record them */
+                /** @description The harms that the change may do, separated by commas: `break`, `drop`, `empty`, `delete`, `shared`, `secret` or `overwrite`. The change and the audit log record them */
                 allow?: string;
                 /** @description The author of the change, recorded in the history */
                 author?: string;
@@ -16755,7 +16755,7 @@ export interface operations {
     restoreNamespace: {
         parameters: {
             query?: {
-                /** @description The harms that the change may do, separated by commas: `break`, `empty`, `delete`, `shared`, `secret` or `overwrite`. The change and the audit log record them */
+                /** @description The harms that the change may do, separated by commas: `break`, `drop`, `empty`, `delete`, `shared`, `secret` or `overwrite`. The change and the audit log record them */
                 allow?: string;
                 /** @description The author of the change, recorded in the history */
                 author?: string;
@@ -16852,7 +16852,7 @@ export interface operations {
     rollBackChange: {
         parameters: {
             query?: {
-                /** @description The harms that the change may do, separated by commas: `break`, `empty`, `delete`, `shared`, `secret` or `overwrite`. The change and the audit log record them */
+                /** @description The harms that the change may do, separated by commas: `break`, `drop`, `empty`, `delete`, `shared`, `secret` or `overwrite`. The change and the audit log record them */
                 allow?: string;
                 /** @description Limits `to` to the items of this application, including shared ones */
                 app?: string;
@@ -16946,7 +16946,7 @@ export interface operations {
     rollBackWithPlan: {
         parameters: {
             query: {
-                /** @description The harms that the change may do, separated by commas: `break`, `empty`, `delete`, `shared`, `secret` or `overwrite`. The change and the audit log record them */
+                /** @description The harms that the change may do, separated by commas: `break`, `drop`, `empty`, `delete`, `shared`, `secret` or `overwrite`. The change and the audit log record them */
                 allow?: string;
                 /** @description The author of the change, recorded in the history */
                 author?: string;
@@ -17136,7 +17136,7 @@ export interface operations {
             query?: {
                 /** @description Comma-separated addresses or ranges, for example `10.1.0.0/16` */
                 addresses?: string;
-                /** @description The harms that the change may do, separated by commas: `break`, `empty`, `delete`, `shared`, `secret` or `overwrite`. The change and the audit log record them */
+                /** @description The harms that the change may do, separated by commas: `break`, `drop`, `empty`, `delete`, `shared`, `secret` or `overwrite`. The change and the audit log record them */
                 allow?: string;
                 /** @description The author of the change, recorded in the history */
                 author?: string;
@@ -17241,7 +17241,7 @@ export interface operations {
             query?: {
                 /** @description Comma-separated addresses or ranges, for example `10.1.0.0/16` */
                 addresses?: string;
-                /** @description The harms that the change may do, separated by commas: `break`, `empty`, `delete`, `shared`, `secret` or `overwrite`. The change and the audit log record them */
+                /** @description The harms that the change may do, separated by commas: `break`, `drop`, `empty`, `delete`, `shared`, `secret` or `overwrite`. The change and the audit log record them */
                 allow?: string;
                 /** @description The author of the change, recorded in the history */
                 author?: string;
@@ -19020,7 +19020,7 @@ export interface operations {
     putSource: {
         parameters: {
             query?: {
-                /** @description The harms that the change may do, separated by commas: `break`, `empty`, `delete`, `shared`, `secret` or `overwrite`. The change and the audit log record them */
+                /** @description The harms that the change may do, separated by commas: `break`, `drop`, `empty`, `delete`, `shared`, `secret` or `overwrite`. The change and the audit log record them */
                 allow?: string;
             };
             header?: never;
@@ -19107,7 +19107,7 @@ export interface operations {
     previewSource: {
         parameters: {
             query?: {
-                /** @description The harms that the change may do, separated by commas: `break`, `empty`, `delete`, `shared`, `secret` or `overwrite`. The change and the audit log record them */
+                /** @description The harms that the change may do, separated by commas: `break`, `drop`, `empty`, `delete`, `shared`, `secret` or `overwrite`. The change and the audit log record them */
                 allow?: string;
             };
             header?: never;
@@ -19150,7 +19150,7 @@ export interface operations {
     syncSource: {
         parameters: {
             query?: {
-                /** @description The harms that the change may do, separated by commas: `break`, `empty`, `delete`, `shared`, `secret` or `overwrite`. The change and the audit log record them */
+                /** @description The harms that the change may do, separated by commas: `break`, `drop`, `empty`, `delete`, `shared`, `secret` or `overwrite`. The change and the audit log record them */
                 allow?: string;
                 /** @description A commit id, or `newest`. Reports only on that commit and those of its author that arrived with it */
                 commit?: string;

@@ -121,7 +121,7 @@ RequestDetail, NamespacedRequest:
   request: The change request, without its contents
 
 RefusedHarm:
-  harm: One of `break`, `empty`, `delete`, `shared`, `secret` and `overwrite`
+  harm: One of `break`, `drop`, `empty`, `delete`, `shared`, `secret` and `overwrite`
   detail: What the change would do
   items: The first 100 items that cause the harm or suffer it
   applications: The first 100 applications that suffer it, as far as the caller may know of them

@@ -2,13 +2,9 @@ package dev.muster.gitsource;
 
 import dev.muster.config.change.HarmRule;
 import dev.muster.config.change.Initiator;
-import dev.muster.config.change.ItemVersion;
 import dev.muster.config.change.Plan;
-import dev.muster.config.change.PlanReaders;
 import dev.muster.config.change.source.Backlog;
 import dev.muster.config.change.source.PendingChange;
-import dev.muster.config.check.BreakCheck;
-import dev.muster.config.effective.Preview;
 import dev.muster.config.harm.Harm;
 import dev.muster.config.harm.HarmFinding;
 import java.util.List;
@@ -70,21 +66,11 @@ final class CommitHarms {
         : List.of(HarmFinding.of(Harm.DELETE, summary, items, List.of()));
   }
 
-  /** Nobody watches a poll publish a commit, so it must not break a stopped application either. */
+  /** Nobody watches a poll publish a commit, so no stopped application may stay unchecked. */
   private static List<HarmFinding> breakages(Plan plan) {
-    return plan.changeSet().publication().allowed().contains(Harm.BREAK)
+    Set<Harm> allowed = plan.changeSet().publication().allowed();
+    return allowed.containsAll(plan.impact().possibleHarms())
         ? List.of()
-        : BreakCheck.ofKnownApplications(
-            plan.state(),
-            plan.namespace(),
-            plan.changedSteps().stream().map(CommitHarms::edit).toList());
-  }
-
-  /** A preview treats a secret as empty, which would hide that it does not parse. */
-  private static Preview.Edit edit(Plan.Step step) {
-    ItemVersion after = step.after();
-    return after != null && after.content().isOpaque() && after.metadata().isSecret()
-        ? new Preview.Edit(step.item(), after.content())
-        : PlanReaders.edit(step);
+        : plan.impact().harms(allowed, true);
   }
 }

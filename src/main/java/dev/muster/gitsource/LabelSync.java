@@ -11,7 +11,7 @@ import dev.muster.config.change.ItemVersion;
 import dev.muster.config.change.Plan;
 import dev.muster.config.change.PlanReaders;
 import dev.muster.config.change.Planner;
-import dev.muster.config.check.BreakCheck;
+import dev.muster.config.check.ChangeImpact;
 import dev.muster.config.effective.Preview;
 import dev.muster.config.effective.layer.LayerName;
 import dev.muster.config.harm.Refusal;
@@ -209,7 +209,7 @@ final class LabelSync {
           "Nothing was published. " + ChangeAnalysis.INCOMPLETE, List.of(), false);
     }
     var planned = plan.changedSteps().stream().map(PlanReaders::edit).toList();
-    requireNoBreak(new BreakCheck(state, namespace, planned, secrets));
+    requireNoBreak(new ChangeImpact(state, namespace, planned, secrets, ChangeImpact.Terms.PLAIN));
     edits.stream()
         .filter(edit -> edit.content() != null)
         .map(edit -> LayerName.misspelling(edit.item()))
@@ -218,9 +218,9 @@ final class LabelSync {
   }
 
   /** Refuses to break a running process. The error omits {@code allow}, which a label lacks. */
-  private static void requireNoBreak(BreakCheck check) {
+  private static void requireNoBreak(ChangeImpact impact) {
     try {
-      var findings = check.run(rollout -> false).findings();
+      var findings = impact.harms(Set.of(), false);
       Refusal.throwUnlessAllowed(findings, Set.of(), CommitHarms.Reader.STORED);
     } catch (MusterException refusal) {
       List<RefusedHarm> harms = Refusal.harmsOf(refusal);

@@ -22,6 +22,7 @@ import dev.muster.subscription.Library;
 import dev.muster.subscription.Protocols;
 import io.smallrye.mutiny.Uni;
 import java.time.Duration;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -201,7 +202,9 @@ public final class Call {
 
   /** Lets the change that this call writes do some harms. The audit event records them. */
   public Call allowing(Set<Harm> harms) {
-    allowedHarms = Harm.union(allowedHarms, harms);
+    Set<Harm> known = new HashSet<>(harms);
+    known.removeIf(harm -> !harm.isKnownIn(policy.store().local()));
+    allowedHarms = Harm.union(allowedHarms, known);
     return this;
   }
 

@@ -88,7 +88,7 @@ class SourceHarmsTest extends CanaryFixture {
             .count());
 
     push("cart.yml", "a: 2");
-    push("cart.yml", "");
+    push("cart.yml", "# none");
     assertWaits("empty", "cart.yml");
   }
 

@@ -11,8 +11,11 @@ import dev.muster.bridge.engine.RemotePlatform;
 import dev.muster.bridge.engine.RemotePlatform.Reconciled;
 import dev.muster.bridge.engine.SyncContext;
 import dev.muster.bridge.kubernetes.PodRegistrations.ServicePod;
+import dev.muster.config.application.FilledObjects;
 import dev.muster.config.effective.EffectiveConfigs;
+import dev.muster.config.effective.layer.ClientSpec;
 import dev.muster.config.secret.TextCipher;
+import dev.muster.error.MusterException;
 import dev.muster.format.Problem;
 import dev.muster.outbound.RemoteException;
 import dev.muster.outbound.RemoteServer;
@@ -21,6 +24,7 @@ import dev.muster.store.memory.FetchMemory;
 import dev.muster.store.memory.Heap;
 import dev.muster.store.replicated.ClusterClock;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -229,7 +233,10 @@ final class KubernetesRemote implements RemotePlatform {
       problems.addAll(bound.problems());
       hasBacklog = !bound.isComplete();
     }
-    ConfigFiller.Outcome filled = filler.update(context, bridge, seen.objects);
+    if (seen.error == null) {
+ recordFilled(context, bridge);
+ }
+ ConfigFiller.Outcome filled = filler.update(context, bridge, seen.objects);
     problems.addAll(filled.problems());
     return new Reconciled(
         new Listing(imports, listing.problems()),
@@ -237,5 +244,22 @@ final class KubernetesRemote implements RemotePlatform {
         problems,
         seen.error != null ? seen.error : filled.error(),
         hasBacklog);
+  }
+
+  /** Tells the check for harm which configurations the objects get. The next pass repeats it. */
+  private void recordFilled(SyncContext context, Bridge bridge) {
+    Set<ClientSpec> clients = new HashSet<>();
+    for (ConfigObject object : seen.objects) {
+      try {
+        if (bridge.settings().kubernetes().fills(object.application())) {
+          clients.add(object.client(bridge.namespace()));
+        }
+      } catch (MusterException invalid) {
+        // The filler reports the object, and leaves it as it is.
+      }
+    }
+    if (!clients.equals(FilledObjects.of(bridge.node(), bridge.namespace()))) {
+      context.commit(bridge, List.of(FilledObjects.put(bridge.path(), clients)));
+    }
   }
 }

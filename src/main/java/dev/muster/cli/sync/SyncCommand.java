@@ -7,6 +7,7 @@ import dev.muster.cli.api.ConnectionOptions;
 import dev.muster.cli.api.ExitCodes;
 import dev.muster.cli.output.Terminal;
 import dev.muster.cli.reader.ReaderOptions;
+import dev.muster.config.application.process.SyncedFolder;
 import dev.muster.format.edit.EnvText;
 import dev.muster.format.edit.PropertyForm;
 import java.io.IOException;
@@ -180,6 +181,7 @@ public final class SyncCommand implements Callable<Integer> {
     }
     if (values == null) {
       String folder = prefix == null || prefix.isEmpty() ? "" : prefix.replaceFirst("/?$", "/");
+      reader.labels.add(SyncedFolder.label(folder));
       return new FolderSource(api, connection, this::identify, folder);
     }
     PropertyForm as =

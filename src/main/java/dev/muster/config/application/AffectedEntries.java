@@ -7,8 +7,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * The entries of the {@link ApplicationIndex} that a change may affect. Finding them costs in
- * proportion to the namespace's applications.
+ * The entries of the {@link ApplicationIndex} that a change may affect.
  *
  * @param index the index before the change
  * @param entries with what they read before or after it; those whose own items change come first
@@ -23,8 +22,7 @@ record AffectedEntries(
     Footprint write = Footprint.ofItems(change.items());
     SortedMap<String, IndexedApplication> found = new TreeMap<>();
     for (ApplicationIndex index : List.of(before, after)) {
-      index.entries().values().stream()
-          .filter(entry -> entry.mayBeAffectedBy(write))
+      index.affectedBy(write)
           .forEach(entry -> found.put(entry.name(), entry));
     }
     found.replaceAll((name, entry) ->

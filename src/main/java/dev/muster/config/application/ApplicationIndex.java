@@ -3,6 +3,7 @@ package dev.muster.config.application;
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import dev.muster.config.effective.layer.ClientSpec;
+import dev.muster.config.effective.search.Footprint;
 import dev.muster.config.item.Configs;
 import dev.muster.store.core.Node;
 import dev.muster.store.core.State;
@@ -13,6 +14,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeSet;
@@ -155,25 +157,22 @@ public final class ApplicationIndex {
 
   /** Returns the applications that read an item, and those whose files a limit left unknown. */
   public Set<String> readers(String item) {
-    return entries.values().stream()
+    return affectedBy(Footprint.ofItems(List.of(item)))
         .filter(entry -> entry.reads(item))
         .map(IndexedApplication::name)
         .collect(Collectors.toCollection(TreeSet::new));
   }
 
-  /** Like {@link #readers(String)} for each of many items, in one pass over the applications. */
+  /** Like {@link #readers(String)} for each of some items. */
   public Map<String, Set<String>> readers(Collection<String> items) {
     Map<String, Set<String>> readers = new HashMap<>();
-    items.forEach(item -> readers.put(item, new TreeSet<>()));
-    for (IndexedApplication entry : entries.values()) {
-      for (String item : entry.footprint() == null ? items : entry.application().files()) {
-        Set<String> names = readers.get(item);
-        if (names != null) {
-          names.add(entry.name());
-        }
-      }
-    }
+    items.forEach(item -> readers.put(item, readers(item)));
     return readers;
+  }
+
+  /** Returns the entries that read an item of a write, or would if it existed, sorted by name. */
+  Stream<IndexedApplication> affectedBy(Footprint write) {
+    return data.scanned().affectedBy(write).stream().map(entries::get).filter(Objects::nonNull);
   }
 
   /** Returns the names of the services that have instances. */
@@ -202,6 +201,6 @@ public final class ApplicationIndex {
 
   /** Estimates the memory of this index. The earlier ones share most of it. */
   int bytes() {
-    return data.scanned().values().stream().mapToInt(IndexedApplication::bytes).sum();
+    return data.scanned().bytes();
   }
 }

@@ -13,6 +13,7 @@ import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import org.pcollections.PSortedMap;
 
 /**
  * Assigns the files that are named like layers to applications.
@@ -27,7 +28,7 @@ import java.util.stream.Collectors;
  */
 public record ApplicationNames(
     RepositoryLayout layout,
-    Map<String, Boolean> files,
+    PSortedMap<String, Boolean> files,
     Set<String> recorded,
     List<String> sharedProfiles) {
   /**

@@ -1,10 +1,12 @@
 package dev.muster.config.application;
 
+import dev.muster.config.NodeCache;
 import dev.muster.config.effective.Preview;
 import dev.muster.config.effective.layer.ClientSpec;
 import dev.muster.config.effective.layer.ConfigSize;
 import dev.muster.config.effective.layer.EffectiveException;
 import dev.muster.config.effective.layer.EffectiveLimits;
+import dev.muster.config.effective.layer.LayerName;
 import dev.muster.config.effective.layer.Layers;
 import dev.muster.config.effective.layer.Viewer;
 import dev.muster.config.effective.merge.PartialConfig;
@@ -12,8 +14,6 @@ import dev.muster.config.effective.parse.ParsedItem;
 import dev.muster.config.effective.parse.ParsedItemCache;
 import dev.muster.config.effective.search.LayerSearch;
 import dev.muster.config.item.Configs;
-import dev.muster.config.item.Content;
-import dev.muster.config.secret.SecretException;
 import dev.muster.error.ErrorCode;
 import dev.muster.error.MusterException;
 import dev.muster.format.diff.MovedEntries;
@@ -32,6 +32,8 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.BiPredicate;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
@@ -41,14 +43,24 @@ import org.jspecify.annotations.Nullable;
  * applications that the {@link ApplicationIndex} names, each by its own rules. Single-use, and for
  * a worker thread.
  *
- * <p>A secret counts as empty, so that no result depends on its content, unless the caller passes
- * it in. A limit on work can end the analysis early, so a caller must consult {@link #isComplete}
+ * <p>A secret counts as empty, so that no result depends on its content, except for an env file
+ * that the caller passes in. A limit on work can end the analysis early, so a caller must consult {@link #isComplete}
  * before it relies on a result.
  */
 public final class ChangeAnalysis {
   /** What a caller tells the user unless the analysis {@link #isComplete}. */
   public static final String INCOMPLETE =
       "Not all applications could be checked, because the analysis reached its limit.";
+
+  private static final int CACHED_NAMESPACES_MAX = 64;
+
+  /** Whether an application has too many reads to record, by the parent of a namespace's reads. */
+  private static final NodeCache<Boolean> ANY_LACKS_READS =
+      new NodeCache<>(
+          CACHED_NAMESPACES_MAX,
+          reads ->
+              reads.children().values().stream()
+                  .anyMatch(own -> own.children().size() >= ObservedRead.PER_APPLICATION_MAX));
 
   private static final Layers NO_LAYERS =
       new Layers(List.of(), List.of(), List.of(), 0, ConfigSize.NONE);
@@ -95,14 +107,17 @@ public final class ChangeAnalysis {
   public record Candidate(
       Application application,
       List<ClientSpec> clients,
-      List<SortedMap<String, String>> labelSets) {}
+      List<SortedMap<String, String>> labelSets) {
+    private Candidate(IndexedApplication entry) {
+      this(entry.application(), entry.clients(), entry.labelSets());
+    }
 
-  /** Decrypts and parses a secret, or returns null if the caller may not reveal it. */
-  @FunctionalInterface
-  public interface SecretReader {
-    SecretReader NONE = (client, item, node) -> null;
-
-    @Nullable ParsedItem read(ClientSpec client, String item, Node node);
+    /** Returns each of its clients without labels, and with each of the label sets. */
+    public List<ClientSpec> configurations() {
+      return clients.stream()
+          .flatMap(client -> IndexedApplication.labelled(client, labelSets).stream())
+          .toList();
+    }
   }
 
   private final PreviewedChange change;
@@ -114,7 +129,7 @@ public final class ChangeAnalysis {
     return new ChangeAnalysis(PreviewedChange.of(state, namespace, edits));
   }
 
-  private ChangeAnalysis(PreviewedChange change) {
+  public ChangeAnalysis(PreviewedChange change) {
     this.change = change;
   }
 
@@ -133,8 +148,8 @@ public final class ChangeAnalysis {
 
   /** Returns whether every edit, application and configuration so far has been examined. */
   public boolean isComplete() {
-    return hasCheckedCandidates()
-        && affected().index().entries().values().stream().noneMatch(this::lacksReads);
+    Node reads = change.before().tree().find(ObservedRead.path(change.namespace()));
+    return hasCheckedCandidates() && (reads == null || !ANY_LACKS_READS.get(reads));
   }
 
   /**
@@ -155,11 +170,23 @@ public final class ChangeAnalysis {
   }
 
   /** Returns the applications that may be affected, those whose own items change first. */
-  public Iterable<Candidate> candidates() {
-    return () ->
-        affected().entries().stream()
-            .map(entry -> new Candidate(entry.application(), entry.clients(), entry.labelSets()))
-            .iterator();
+  public List<Candidate> candidates() {
+    return affected().entries().stream().map(Candidate::new).toList();
+  }
+
+  /**
+   * Returns whether an application exists already, and has a file of its own after the change. A new
+   * one does not count, because any file such as a template looks like one.
+   */
+  public boolean keepsOwnFiles(Candidate candidate) {
+    Application now = affected().index().find(candidate.application().name());
+    // The defaults have no items, because all of their files are shared.
+    Function<Application, List<String>> own =
+        each -> each.name().equals(LayerName.DEFAULTS) ? each.files() : each.items();
+    return now != null
+        && !now.files().isEmpty()
+        && own.apply(candidate.application()).stream()
+            .anyMatch(item -> Configs.find(change.after(), change.namespace(), item) != null);
   }
 
   /**
@@ -186,94 +213,52 @@ public final class ChangeAnalysis {
   }
 
   /**
-   * Returns the first distinct failures of the configurations that use a changed item, whether or
-   * not the change is their cause.
+   * Returns the applications that may read any item through a secret. The index cannot see which
+   * items a secret includes, or selects through a placeholder in another file.
+   *
+   * @param includesItems tests whether a file is a secret that includes others; once for each file
    */
-  public List<Failure> failures(SecretReader secrets) {
-    List<IndexedApplication> readers = affected().entries();
-    return failures(readers.isEmpty() ? mayReadThroughSecrets(secrets) : readers, secrets, false);
-  }
-
-  /**
-   * The index cannot see which items a secret includes, or selects through a placeholder in another
-   * file. Each secret is read here once.
-   */
-  private List<IndexedApplication> mayReadThroughSecrets(SecretReader secrets) {
+  public List<Candidate> mayReadThroughSecrets(BiPredicate<ClientSpec, String> includesItems) {
     Map<String, Boolean> isIncluding = new HashMap<>();
-    List<IndexedApplication> found = new ArrayList<>();
+    List<Candidate> found = new ArrayList<>();
     for (IndexedApplication entry : affected().index().entries().values()) {
       Predicate<String> includes =
           file ->
-              isIncluding.computeIfAbsent(file, first -> isIncludingSecret(entry, file, secrets));
+              isIncluding.computeIfAbsent(
+                  file, _ -> entry.clients().stream().anyMatch(at -> includesItems.test(at, file)));
       boolean dependsOnValues = entry.outlines().isEmpty();
       if (entry.hasSecret()
           && (dependsOnValues || entry.application().files().stream().anyMatch(includes))) {
-        found.add(entry);
+        found.add(new Candidate(entry));
       }
     }
     return found;
   }
 
-  /** Returns whether a file is a secret that may include or import other items. */
-  private boolean isIncludingSecret(IndexedApplication entry, String file, SecretReader secrets) {
-    Node node = Configs.find(change.after(), change.namespace(), file);
-    try {
-      return node != null
-          && Content.of(node).isEncrypted()
-          && entry.clients().stream()
-              .map(client -> secrets.read(client, file, node))
-              .anyMatch(parsed -> parsed != null && parsed.namesOtherItems());
-    } catch (SecretException unreadable) {
-      return false; // The search would end at this secret, before any changed item.
-    }
-  }
-
   /**
-   * Returns the first distinct failures of configurations that load before the change. New
-   * applications are left out, because any file such as a template looks like one.
+   * Returns the first distinct failures of configurations that load before the change. It is for
+   * callers without a {@code ChangeImpact}, and leaves out secrets and env files.
    */
   public List<Failure> regressions() {
-    return failures(
-        affected().entries().stream()
-            .filter(entry -> affected().index().find(entry.name()) != null)
-            .toList(),
-        SecretReader.NONE,
-        true);
-  }
-
-  private List<Failure> failures(
-      List<IndexedApplication> applications, SecretReader secrets, boolean onlyNew) {
     Map<String, Failure> found = new LinkedHashMap<>();
     // After an edit that could not be applied, its item would look missing.
-    for (IndexedApplication entry :
-        change.isApplied() ? applications : List.<IndexedApplication>of()) {
-      for (ClientSpec unlabelled : entry.clients()) {
-        for (ClientSpec client : IndexedApplication.labelled(unlabelled, entry.labelSets())) {
-          if (found.size() == EffectiveLimits.WARNINGS_MAX || !budget.trySearch()) {
-            return List.copyOf(found.values());
-          }
-          // A regression refuses a change. For env files, the planner decides that.
-          ClientSpec checked = onlyNew ? client.withEnvFiles(List.of()) : client;
-          Failure failure = failure(checked, secrets, onlyNew);
-          if (failure != null) {
-            found.putIfAbsent(failure.error().detail(), failure);
-          }
+    for (Candidate candidate : change.isApplied() ? candidates() : List.<Candidate>of()) {
+      for (ClientSpec each : keepsOwnFiles(candidate) ? candidate.configurations() : List.<ClientSpec>of()) {
+        if (found.size() == EffectiveLimits.WARNINGS_MAX || !budget.trySearch()) {
+          return List.copyOf(found.values());
+        }
+        ClientSpec client = each.withEnvFiles(List.of());
+        Set<String> items = new HashSet<>();
+        MusterException error = new Side(change.after(), client, Map.of(), items).check();
+        // A label that one of the client's repositories no longer has is meant to get a 404.
+        if (error != null
+            && error.code() != ErrorCode.NOT_FOUND
+            && new Side(change.before(), client, Map.of(), items).check() == null && isEdited(items)) {
+          found.putIfAbsent(error.detail(), new Failure(client, error, items));
         }
       }
     }
     return List.copyOf(found.values());
-  }
-
-  private @Nullable Failure failure(ClientSpec client, SecretReader secrets, boolean onlyNew) {
-    Set<String> items = new HashSet<>();
-    MusterException error = new Side(change.after(), client, secrets, Map.of(), items).check();
-    // A label that one of the client's repositories no longer has is meant to get a 404.
-    if (error == null || (onlyNew && error.code() == ErrorCode.NOT_FOUND)) {
-      return null;
-    }
-    boolean failedBefore =
-        new Side(change.before(), client, secrets, Map.of(), items).check() != null;
-    return isEdited(items) && !(onlyNew && failedBefore) ? new Failure(client, error, items) : null;
   }
 
   /**
@@ -316,12 +301,12 @@ public final class ChangeAnalysis {
       return null;
     }
     Set<String> items = new HashSet<>();
-    Side old = new Side(change.before(), client, SecretReader.NONE, oldSecrets, items);
-    Side changed = new Side(change.after(), client, SecretReader.NONE, newSecrets, items);
+    Side old = new Side(change.before(), client, oldSecrets, items);
+    Side changed = new Side(change.after(), client, newSecrets, items);
     if (!isEdited(items)) {
       return new Comparison(Effect.NONE, items);
     }
-    List<String> secrets = change.secrets().stream().filter(items::contains).toList();
+    List<String> secrets = change.secrets().keySet().stream().filter(items::contains).toList();
     MusterException problem = changed.check();
     if (problem != null) {
       return new Comparison(new Effect(List.of(), List.of(), secrets, problem.detail()), items);
@@ -366,28 +351,22 @@ public final class ChangeAnalysis {
     /**
      * Searches the layers, and adds the names that the search reads or misses to the items.
      *
-     * @param secrets reads the secrets that the change does not edit
      * @param edited the edited secrets that do not count as empty
      */
     Side(
         State state,
         ClientSpec client,
-        SecretReader secrets,
         Map<String, ParsedItem> edited,
         Set<String> items) {
       this.items = items;
       ParsedItemCache.Reader reader =
-          (item, node) -> {
-            if (change.secrets().contains(item)) {
-              return edited.getOrDefault(item, ParsedItem.EMPTY);
-            }
-            ParsedItem secret =
-                Content.of(node).isEncrypted() ? secrets.read(client, item, node) : null;
-            return secret == null ? budget.read(client, item, node) : budget.parsed(secret);
-          };
+          (item, node) ->
+              change.secrets().containsKey(item)
+                  ? edited.getOrDefault(item, ParsedItem.EMPTY)
+                  : budget.read(client, item, node);
       try {
         config = new PartialConfig(LayerSearch.find(state, client, this, reader));
-      } catch (EffectiveException | SecretException e) {
+      } catch (EffectiveException e) {
         problem = e;
       }
     }
@@ -399,7 +378,7 @@ public final class ChangeAnalysis {
 
     @Override
     public boolean mayReveal(String item) {
-      return true; // The reader decides.
+      return true; // The reader treats a secret as empty.
     }
 
     @Override

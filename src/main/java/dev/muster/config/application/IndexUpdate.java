@@ -1,5 +1,6 @@
 package dev.muster.config.application;
 
+import dev.muster.config.NodeCache;
 import dev.muster.config.effective.layer.ClientSpec;
 import dev.muster.config.effective.layer.EffectiveLimits;
 import dev.muster.config.effective.layer.LayerName;
@@ -8,7 +9,6 @@ import dev.muster.config.effective.search.Folders;
 import dev.muster.config.effective.search.Footprint;
 import dev.muster.config.item.Configs;
 import dev.muster.store.core.Node;
-import dev.muster.store.core.Path;
 import dev.muster.store.core.State;
 import dev.muster.store.namespace.NamespaceNodes;
 import dev.muster.store.namespace.Segments;
@@ -23,8 +23,8 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
-import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.pcollections.PSortedMap;
 import org.pcollections.TreePMap;
@@ -46,18 +46,24 @@ final class IndexUpdate {
       Set<String> registered,
       ApplicationNames names,
       Map<String, List<String>> ownItems,
-      PSortedMap<String, IndexedApplication> scanned,
-      SortedMap<String, IndexedApplication> applications,
+      ScannedApplications scanned,
+ SortedMap<String, IndexedApplication> applications,
       boolean lacksApplications) {}
 
   /** With more changed items, scanning an application costs less than comparing outlines. */
   private static final int COMPARED_ITEMS_MAX = 64;
 
+  private static final int CACHED_NAMESPACES_MAX = 64;
+
+  /** The services that have instances, by the parent of a namespace's services. */
+  private static final NodeCache<Set<String>> REGISTERED =
+      new NodeCache<>(CACHED_NAMESPACES_MAX, IndexUpdate::withInstances);
+
   private final State state;
   private final String namespace;
   private final long itemsRevision;
   private final long readsRevision;
-  private final Set<String> registered = new HashSet<>();
+  private final Set<String> registered;
   private final WorkBudget budget = new WorkBudget();
 
   /** The items that were created, changed or deleted since the earlier state. */
@@ -68,12 +74,15 @@ final class IndexUpdate {
     this.namespace = namespace;
     itemsRevision = subtreeRevision(state.tree().find(NamespaceNodes.configs(namespace)));
     readsRevision = subtreeRevision(state.tree().find(ObservedRead.path(namespace)));
-    children(NamespaceNodes.services(namespace))
-        .forEach((name, service) -> {
-          if (service.children().ceilingKey(NamespaceNodes.FIRST_INSTANCE_ID) != null) {
-            registered.add(name);
-          }
-        });
+    Node services = state.tree().find(NamespaceNodes.services(namespace));
+    registered = services == null ? Set.of() : REGISTERED.get(services);
+  }
+
+  private static Set<String> withInstances(Node services) {
+    return services.children().entrySet().stream()
+        .filter(at -> at.getValue().children().ceilingKey(NamespaceNodes.FIRST_INSTANCE_ID) != null)
+        .map(Map.Entry::getKey)
+        .collect(Collectors.toUnmodifiableSet());
   }
 
   /** Revisions reveal only later changes to the items, so the earlier data must not be newer. */
@@ -83,82 +92,94 @@ final class IndexUpdate {
 
   /** Returns the new data, or the same object if nothing has changed. Call it once. */
   Result from(@Nullable Result earlier) {
-    if (earlier != null
-        && earlier.itemsRevision == itemsRevision
-        && earlier.readsRevision == readsRevision
-        && earlier.registered.equals(registered)) {
+    boolean hasSameReaders =
+        earlier != null
+            && earlier.readsRevision == readsRevision
+            && earlier.registered.equals(registered);
+    if (earlier != null && hasSameReaders && earlier.itemsRevision == itemsRevision) {
       return earlier;
     }
     RepositoryLayout layout = RepositoryLayout.of(state, namespace);
     Result base = earlier != null && earlier.names.layout().equals(layout) ? earlier : null;
     findChanges(base);
-    Footprint write = Footprint.ofItems(base == null ? List.of() : changed);
-    Map<String, Node> reads = new HashMap<>();
-    children(ObservedRead.path(namespace))
-        .forEach((segment, node) -> {
-          if (!node.children().isEmpty()) {
-            reads.put(Segments.decode(segment), node);
-          }
-        });
-    PSortedMap<String, IndexedApplication> scanned = base == null ? TreePMap.empty() : base.scanned;
-
+    ScannedApplications scanned = base == null ? ScannedApplications.EMPTY : base.scanned;
+    Set<String> affected = scanned.affectedBy(Footprint.ofItems(changed));
     // The defaults come first, because their profiles help to tell the other files apart.
-    scanned = rescan(scanned, LayerName.DEFAULTS, List.of(), reads, write, layout);
-    Set<String> recorded = new HashSet<>(registered);
-    recorded.addAll(reads.keySet());
+    scanned = rescan(scanned, LayerName.DEFAULTS, List.of(), affected, layout);
+    affected.remove(LayerName.DEFAULTS);
     var names =
         new ApplicationNames(
             layout,
             namingFiles(base, layout),
-            recorded,
-            Objects.requireNonNull(scanned.get(LayerName.DEFAULTS)).application().profiles());
+            base != null && hasSameReaders ? base.names.recorded() : recorded(),
+            Objects.requireNonNull(scanned.byName().get(LayerName.DEFAULTS)).application().profiles());
     boolean hasSameNames = base != null && base.names.equals(names);
     Map<String, List<String>> ownItems =
         base != null && hasSameNames ? base.ownItems : names.ownItems();
 
-    SortedSet<String> all = new TreeSet<>(recorded);
-    all.addAll(ownItems.keySet());
-    all.remove(LayerName.DEFAULTS);
-    boolean lacksApplications = all.size() > EffectiveLimits.APPLICATIONS_MAX;
-    while (all.size() > EffectiveLimits.APPLICATIONS_MAX) {
-      all.remove(all.last());
+    // After an edit of existing files, which is the usual case, only their readers are visited.
+    Set<String> visited = affected;
+    boolean lacksApplications = base != null && base.lacksApplications;
+    if (!hasSameNames || !hasSameReaders) {
+      SortedSet<String> all = new TreeSet<>(names.recorded());
+      all.addAll(ownItems.keySet());
+      all.remove(LayerName.DEFAULTS);
+      lacksApplications = all.size() > EffectiveLimits.APPLICATIONS_MAX;
+      while (all.size() > EffectiveLimits.APPLICATIONS_MAX) {
+        all.removeLast();
+      }
+      for (String name : scanned.byName().keySet()) {
+        scanned = all.contains(name) || name.equals(LayerName.DEFAULTS) ? scanned : scanned.with(name, null);
+      }
+      visited = all;
     }
-    for (String name : scanned.keySet()) {
-      scanned =
-          all.contains(name) || name.equals(LayerName.DEFAULTS) ? scanned : scanned.minus(name);
+    for (String name : visited) {
+      scanned = rescan(scanned, name, ownItems.getOrDefault(name, List.of()), affected, layout);
     }
-    for (String name : all) {
-      scanned = rescan(scanned, name, ownItems.getOrDefault(name, List.of()), reads, write, layout);
-    }
+    PSortedMap<String, IndexedApplication> entries = scanned.byName();
     return new Result(
         itemsRevision,
         readsRevision,
-        base != null && base.registered.equals(registered) ? base.registered : registered,
+        registered,
         base != null && hasSameNames ? base.names : names,
         ownItems,
         scanned,
-        scanned.minusAll(libraries(scanned.values(), recorded)),
+        base != null && hasSameNames && scanned == base.scanned
+            ? base.applications
+            : entries.minusAll(libraries(entries.values(), names.recorded())),
         lacksApplications);
   }
 
+  /** Returns the applications that have registered, or have read their configuration. */
+  private Set<String> recorded() {
+    Set<String> names = new HashSet<>(registered);
+    state.tree().children(ObservedRead.path(namespace)).forEach((segment, node) -> {
+      if (!node.children().isEmpty()) {
+        names.add(Segments.decode(segment));
+      }
+    });
+    return names;
+  }
+
   /** Scans an application, unless nothing that its entry depends on has changed. */
-  private PSortedMap<String, IndexedApplication> rescan(
-      PSortedMap<String, IndexedApplication> scanned,
+  private ScannedApplications rescan(
+      ScannedApplications scanned,
       String name,
       List<String> ownItems,
-      Map<String, Node> reads,
-      Footprint write,
+      Set<String> affected,
       RepositoryLayout layout) {
-    IndexedApplication old = scanned.get(name);
+    IndexedApplication old = scanned.byName().get(name);
+    Node own = state.tree().children(ObservedRead.path(namespace)).get(Segments.encode(name));
+    Node reads = own == null || own.children().isEmpty() ? null : own;
     if (old != null
-        && (!old.mayBeAffectedBy(write) || hasOnlyNewValues(old))
+        && (!affected.contains(name) || hasOnlyNewValues(old))
         && old.application().items().equals(ownItems)
-        && old.readsRevision() == subtreeRevision(reads.get(name))) {
+        && old.readsRevision() == subtreeRevision(reads)) {
       return scanned;
     }
     IndexedApplication entry =
-        new ApplicationScan(state, namespace, layout, name, budget).run(ownItems, reads.get(name));
-    return entry.equals(old) ? scanned : scanned.plus(name, entry);
+        new ApplicationScan(state, namespace, layout, name, budget).run(ownItems, reads);
+    return entry.equals(old) ? scanned : scanned.with(name, entry);
   }
 
   /** Returns whether every change that may affect an entry has kept the item's outline. */
@@ -190,7 +211,7 @@ final class IndexUpdate {
     if (base != null && mayHaveDeletions) {
       // A deleted item leaves no trace in the tree, and matters only if the index knows it.
       Set<String> known = new HashSet<>(base.names.files().keySet());
-      for (IndexedApplication entry : base.scanned.values()) {
+      for (IndexedApplication entry : base.scanned.byName().values()) {
         known.addAll(entry.application().files());
         known.addAll(entry.unread());
       }
@@ -218,23 +239,20 @@ final class IndexUpdate {
   }
 
   /** Returns {@link ApplicationNames#files}, which is the same object if it has not changed. */
-  private Map<String, Boolean> namingFiles(@Nullable Result base, RepositoryLayout layout) {
-    Map<String, Boolean> before = base == null ? Map.of() : base.names.files();
-    Map<String, Boolean> files = new TreeMap<>(before);
+  private PSortedMap<String, Boolean> namingFiles(@Nullable Result base, RepositoryLayout layout) {
+    PSortedMap<String, Boolean> files = base == null ? TreePMap.empty() : base.names.files();
     ClientSpec rules = ClientSpec.of(namespace, LayerName.DEFAULTS, List.of());
     Folders folders = new Folders(state, namespace);
     for (String item : changed) {
       Node node = Configs.asItem(folders.find(item));
       if (node == null) {
-        files.remove(item);
+        files = files.minus(item);
       } else if (ApplicationNames.mayNameApplication(layout.pathOf(item))) {
-        files.put(
-            item,
-            LayerName.extensionOf(item).equals("json")
-                && budget.read(rules, item, node).error() != null);
+        Boolean isData = LayerName.extensionOf(item).equals("json") && budget.read(rules, item, node).error() != null;
+        files = isData.equals(files.get(item)) ? files : files.plus(item, isData);
       }
     }
-    return files.equals(before) ? before : files;
+    return files;
   }
 
   /**
@@ -267,11 +285,6 @@ final class IndexUpdate {
         .filter(owner -> borrowed.containsAll(owner.items()))
         .map(Application::name)
         .toList();
-  }
-
-  private Map<String, Node> children(Path path) {
-    Node node = state.tree().find(path);
-    return node == null ? Map.of() : node.children();
   }
 
   private static long subtreeRevision(@Nullable Node node) {

@@ -108,7 +108,7 @@ record IndexedApplication(
 
   /** Estimates the memory of this entry. */
   int bytes() {
-    return 600
+    return 1_000
         + 400 * (requests.size() + labelSets.size())
         + 100 * (application.files().size() + application.items().size() + unread.size())
         + 100 * application.absentFiles().size()

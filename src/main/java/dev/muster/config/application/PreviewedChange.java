@@ -7,26 +7,26 @@ import dev.muster.store.core.State;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.SortedSet;
-import java.util.TreeSet;
+import java.util.SortedMap;
+import java.util.TreeMap;
 
 /**
- * The two states that a {@link ChangeAnalysis} compares.
+ * The two states that the analysis of a change compares.
  *
  * @param items the names of the changed items
- * @param secrets those that are secret on either side. They are empty in {@code after}
+ * @param secrets the edits of those that are secret on either side. They are empty in {@code after}
  * @param isApplied false if the state machine has rejected an edit, which {@code after} then lacks
  */
-record PreviewedChange(
+public record PreviewedChange(
     String namespace,
     State before,
     State after,
     Set<String> items,
-    SortedSet<String> secrets,
+    SortedMap<String, Preview.Edit> secrets,
     boolean isApplied) {
-  static PreviewedChange of(State state, String namespace, List<Preview.Edit> edits) {
+  public static PreviewedChange of(State state, String namespace, List<Preview.Edit> edits) {
     Set<String> items = new HashSet<>();
-    SortedSet<String> secrets = new TreeSet<>();
+    SortedMap<String, Preview.Edit> secrets = new TreeMap<>();
     boolean isApplied = true;
     State after = Preview.withoutDataBudget(state);
     // One at a time, because the edits together may exceed the size of a transaction.
@@ -34,7 +34,7 @@ record PreviewedChange(
       items.add(edit.item());
       Content content = edit.content();
       if (edit.isSecret(state, namespace)) {
-        secrets.add(edit.item());
+        secrets.put(edit.item(), edit);
         content = content == null ? null : content.withData(Bytes.EMPTY, false);
       }
       Preview.PreviewResult result =

@@ -38,7 +38,7 @@ public final class WorkBudget {
     return !hasRefused;
   }
 
-  boolean hasRefused() {
+  public boolean hasRefused() {
     return hasRefused;
   }
 

@@ -3,27 +3,19 @@ package dev.muster.config.change;
 import dev.muster.config.ParseExecutor;
 import dev.muster.config.RejectedWriteException;
 import dev.muster.config.change.Plan.Step;
-import dev.muster.config.check.BreakCheck;
-import dev.muster.config.check.BreakCheck.Result;
 import dev.muster.config.check.HarmlessWrites;
 import dev.muster.config.check.RunningReaders;
-import dev.muster.config.effective.Preview;
 import dev.muster.config.harm.Harm;
 import dev.muster.config.harm.HarmFinding;
 import dev.muster.config.harm.Refusal;
 import dev.muster.config.history.Origin;
-import dev.muster.config.rollout.ChangeRollout;
 import dev.muster.config.write.PlannedWrite;
-import dev.muster.store.core.Path;
 import dev.muster.store.core.State;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
-import org.jspecify.annotations.Nullable;
 
 /**
  * A plan that does no harm, apart from the harms that were allowed. Only such a plan can be
@@ -34,12 +26,11 @@ import org.jspecify.annotations.Nullable;
 public final class CheckedPlan {
   private final Plan plan;
 
-  /** Null if no running configuration had to be loaded. */
-  private final @Nullable Result analysis;
+  private final boolean wasAnalyzed;
 
-  private CheckedPlan(Plan plan, @Nullable Result analysis) {
+  private CheckedPlan(Plan plan, boolean wasAnalyzed) {
     this.plan = plan;
-    this.analysis = analysis;
+    this.wasAnalyzed = wasAnalyzed;
   }
 
   /**
@@ -52,9 +43,12 @@ public final class CheckedPlan {
   public static CheckedPlan of(Plan plan) {
     Blocker.throwFirstWithItem(plan.problems());
     if (isExempt(plan)) {
-      return new CheckedPlan(plan, null);
+      return new CheckedPlan(plan, false);
     }
-    return refuseHarms(plan, allowsBreak(plan) ? null : findBreaks(plan));
+    HiddenWrites.check(plan);
+    Set<Harm> allowed = plan.changeSet().publication().allowed();
+    // Whoever has allowed all that the analysis could find does not wait for it.
+    return refuseHarms(plan, !allowed.containsAll(plan.impact().possibleHarms()));
   }
 
   /**
@@ -72,10 +66,10 @@ public final class CheckedPlan {
    */
   static Optional<CheckedPlan> ifQuick(Plan plan) {
     if (isExempt(plan)) {
-      return Optional.of(new CheckedPlan(plan, null));
+      return Optional.of(new CheckedPlan(plan, false));
     }
     return plan.steps().stream().allMatch(step -> isQuick(plan, step))
-        ? Optional.of(afterRules(plan, () -> refuseHarms(plan, null)))
+        ? Optional.of(afterRules(plan, () -> refuseHarms(plan, false)))
         : Optional.empty();
   }
 
@@ -96,61 +90,31 @@ public final class CheckedPlan {
         || origin == Origin.Kind.REGION;
   }
 
-  private static boolean allowsBreak(Plan plan) {
-    return plan.changeSet().publication().allowed().contains(Harm.BREAK);
-  }
-
   private static boolean isQuick(Plan plan, Step step) {
     ItemVersion after = step.after();
     if (after != null && ParseExecutor.isLarge(after.content().data().length())) {
       return false;
     }
     return step.action() == Plan.Action.UNCHANGED
-        || HarmlessWrites.isHarmless(
+        || (HiddenWrites.winnersOver(plan, step).isEmpty() && HarmlessWrites.isHarmless(
             plan.state(),
             plan.namespace(),
             step.item(),
             step.before(),
-            after == null ? null : after.toNode());
+            after == null ? null : after.toNode()));
   }
 
-  private static Result findBreaks(Plan plan) {
-    List<Preview.Edit> edits = plan.changedSteps().stream().map(PlanReaders::edit).toList();
-    if (edits.isEmpty()) {
-      return Result.NONE;
-    }
-    Set<String> items = plan.steps().stream().map(Step::item).collect(Collectors.toSet());
-    Set<Path> ended =
-        plan.endedRollouts().stream().map(ChangeRollout::path).collect(Collectors.toSet());
-    return new BreakCheck(plan.state(), plan.namespace(), edits, plan.planner().secrets())
-        .run(rollout ->
-            !ended.contains(rollout.path()) && Collections.disjoint(items, rollout.itemNames()));
-  }
-
-  private static CheckedPlan refuseHarms(Plan plan, @Nullable Result analysis) {
-    ChangeSet changeSet = plan.changeSet();
+  private static CheckedPlan refuseHarms(Plan plan, boolean analyzes) {
+    CheckTerms terms = plan.changeSet().terms();
+    Set<Harm> allowed = plan.changeSet().publication().allowed();
     if (!plan.changedSteps().isEmpty()) {
-      HarmRule rule = changeSet.terms().rule().and(CheckedPlan::emptied);
+      List<HarmFinding> ofItems = terms.rule().and(EmptiedItems::in).find(plan);
       List<HarmFinding> findings =
-          new ArrayList<>(RunningReaders.addTo(rule.find(plan), plan.state(), plan.namespace()));
-      findings.addAll(analysis == null ? List.of() : analysis.findings());
-      Refusal.throwUnlessAllowed(
-          findings, changeSet.publication().allowed(), changeSet.terms().initiator());
+          new ArrayList<>(RunningReaders.addTo(ofItems, plan.state(), plan.namespace()));
+      findings.addAll(analyzes ? plan.impact().harms(allowed, false) : List.of());
+      Refusal.throwUnlessAllowed(findings, allowed, terms.initiator());
     }
-    return new CheckedPlan(plan, analysis);
-  }
-
-  private static List<HarmFinding> emptied(Plan plan) {
-    List<String> items =
-        plan.changedSteps().stream().filter(Step::empties).map(Step::item).toList();
-    return items.isEmpty()
-        ? List.of()
-        : List.of(
-            HarmFinding.of(
-                Harm.EMPTY,
-                "The change would replace the content of {items} with nothing.",
-                items,
-                List.of()));
+    return new CheckedPlan(plan, analyzes);
   }
 
   public Plan plan() {
@@ -162,12 +126,7 @@ public final class CheckedPlan {
    * obviously harmless, or must not wait for an analysis.
    */
   public boolean wasAnalyzed() {
-    return analysis != null;
-  }
-
-  /** Returns the running applications that were seen to load the changed items. */
-  public Set<String> intactApplications() {
-    return analysis == null ? Set.of() : analysis.intact();
+    return wasAnalyzed;
   }
 
   /** Returns the transaction that publishes all steps, or throws the first blocker. */
@@ -181,7 +140,7 @@ public final class CheckedPlan {
 
   /** Returns some of the steps, as one batch of a change that is too large for a transaction. */
   public CheckedPlan batch(List<Step> steps) {
-    return new CheckedPlan(plan.withSteps(steps), analysis);
+    return new CheckedPlan(plan.withSteps(steps), wasAnalyzed);
   }
 
   /**
@@ -189,6 +148,6 @@ public final class CheckedPlan {
    * stands, because they either have the same result or fail.
    */
   public CheckedPlan replannedIn(State state) {
-    return new CheckedPlan(plan.planner().plan(state, plan.changeSet()), analysis);
+    return new CheckedPlan(plan.planner().plan(state, plan.changeSet()), wasAnalyzed);
   }
 }

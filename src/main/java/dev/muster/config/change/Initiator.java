@@ -14,6 +14,11 @@ public interface Initiator extends RefusalReader {
     return Set.of();
   }
 
+  /** Returns whether the caller may reveal a secret, so that a verdict may depend on its values. */
+  default boolean mayReveal(String item) {
+    return false;
+  }
+
   /** Receives a plan that is about to be written, and again if a conflict leads to a new one. */
   default void beforeWrite(CheckedPlan checked) {}
 }

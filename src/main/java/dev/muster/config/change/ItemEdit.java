@@ -28,6 +28,11 @@ public interface ItemEdit {
     return true;
   }
 
+  /** Returns whether the edit names the keys that it sets or removes, and leaves the others. */
+  default boolean isPartial() {
+    return false;
+  }
+
   /**
    * Returns the attributes that the edit sets or removes, as {@link Change.Merge.Base} names them.
    * The item keeps its other attributes. Only needed if the edit does not depend on the content.

@@ -222,6 +222,11 @@ public final class ItemEdits {
           edited.content, current.metadata(), 0, Validation.SCHEMAS, edited.inPlace);
     }
 
+    @Override
+    public boolean isPartial() {
+      return true;
+    }
+
     private record Edited(Content content, boolean inPlace) {}
 
     private Edited edit(String name, Content before) {

@@ -2,6 +2,7 @@ package dev.muster.config.change;
 
 import dev.muster.config.WriteResult;
 import dev.muster.config.WriteResult.Rejected;
+import dev.muster.config.check.ChangeImpact;
 import dev.muster.config.history.Origin;
 import dev.muster.config.history.Releases;
 import dev.muster.config.item.Content;
@@ -36,6 +37,7 @@ public final class Plan {
   private final ChangeSet changeSet;
   private final List<Step> steps;
   private final List<Blocker> problems;
+  private volatile @Nullable ChangeImpact impact;
 
   Plan(
       Planner planner, State state, ChangeSet changeSet, List<Step> steps, List<Blocker> problems) {
@@ -81,26 +83,6 @@ public final class Plan {
           && before != null
           && after != null
           && !after.content().equals(Content.of(before));
-    }
-
-    /** Returns whether the step leaves an item that has content with none, or with white space. */
-    boolean empties() {
-      return replacesContent()
-          && after != null
-          && before != null
-          && isNothing(after.content())
-          && !isNothing(Content.of(before));
-    }
-
-    /**
-     * For a missing key, tools such as jq print "null", which as a merge patch replaces everything.
-     */
-    private boolean isNothing(Content content) {
-      return !content.isEncrypted()
-          && (content.isBlank()
-              || (content.data().length() <= "null\r\n".length()
-                  && Objects.requireNonNullElse(content.text(), "").strip().equals("null")
-                  && content.format(item()).isPatchable()));
     }
 
     /** Returns the step that requires the item to stay as it was planned. */
@@ -150,6 +132,16 @@ public final class Plan {
   /** Returns the steps of the valid changes, sorted by item name. */
   public List<Step> steps() {
     return steps;
+  }
+
+  /** Returns what the {@link #changedSteps} do to their readers. Use it on a worker. */
+  public ChangeImpact impact() {
+    ChangeImpact known = impact;
+    if (known == null) {
+      known = PlanReaders.impact(this);
+      impact = known;
+    }
+    return known;
   }
 
   /** Returns the invalid changes. These can be neither published nor submitted for review. */
@@ -254,13 +246,10 @@ public final class Plan {
   public Plan pinnedChanges() {
     // A step that leaves its item as it is may still end the item's rollout.
     boolean endsRollouts = endsRollouts();
-    return withSteps(
-        steps.stream()
-            .filter(step ->
-                step.action != Action.UNCHANGED
-                    || (endsRollouts && Rollouts.find(state, namespace(), step.item()) != null))
-            .map(Step::pinned)
-            .toList());
+    Plan pinned = withSteps( steps.stream() .filter(step -> step.action != Action.UNCHANGED || (endsRollouts && Rollouts.find(state, namespace(), step.item()) != null))
+            .map(Step::pinned) .toList());
+    pinned.impact = impact();
+    return pinned;
   }
 
   /** Returns the plan that delivers all changes through one rollout. */

@@ -2,41 +2,93 @@ package dev.muster.config.change;
 
 import dev.muster.config.application.ApplicationIndex;
 import dev.muster.config.application.ChangeAnalysis;
-import dev.muster.config.effective.EffectiveConfigs;
+import dev.muster.config.check.ChangeImpact;
 import dev.muster.config.effective.Preview;
-import dev.muster.config.effective.layer.ClientSpec;
-import dev.muster.config.effective.layer.EffectiveException;
-import dev.muster.config.effective.layer.Viewer;
+import dev.muster.config.harm.Harm;
+import dev.muster.config.history.Renaming;
 import dev.muster.config.item.Configs;
 import dev.muster.config.item.Content;
 import dev.muster.config.rollout.AffectedApplications;
 import dev.muster.config.rollout.ChangeRollout;
-import dev.muster.config.rollout.Rollout;
-import dev.muster.config.secret.SecretException;
 import dev.muster.store.core.Bytes;
 import dev.muster.store.core.Node;
+import dev.muster.store.core.Path;
 import dev.muster.store.core.State;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.HashSet;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /** Finds the applications whose configuration uses the items of a change. Call it on a worker. */
 public final class PlanReaders {
 
   private PlanReaders() {}
 
+  /** Prepares {@link Plan#impact}. */
+  static ChangeImpact impact(Plan plan) {
+    List<Plan.Step> steps = plan.changedSteps();
+    // A rollback takes its readers back to what they had without the file.
+    Set<String> dropped =
+        steps.stream()
+            .filter(step -> step.after() == null && !step.isRollback())
+            .filter(step -> Harm.DROP.isKnownIn(plan.state()))
+            .map(Plan.Step::item)
+            .collect(Collectors.toSet());
+    Set<String> edited = steps.stream().map(Plan.Step::item).collect(Collectors.toSet());
+    return new ChangeImpact(
+        plan.state(),
+        plan.namespace(),
+        steps.stream().map(PlanReaders::edit).toList(),
+        plan.planner().secrets(),
+        new ChangeImpact.Terms(
+            dropped,
+            () -> survivingCanaries(plan),
+            item -> standIn(plan.changeSet(), item, edited.contains(item))));
+  }
+
+  /** Returns the items of the rollouts that go on after a plan. */
+  private static Set<String> survivingCanaries(Plan plan) {
+    Set<String> items = plan.steps().stream().map(Plan.Step::item).collect(Collectors.toSet());
+    Set<Path> ended =
+        plan.endedRollouts().stream().map(ChangeRollout::path).collect(Collectors.toSet());
+    return ChangeRollout.list(plan.state(), plan.namespace()).stream()
+        .filter(rollout -> !rollout.first().isHalted() && !ended.contains(rollout.path()))
+        .map(ChangeRollout::itemNames)
+        .filter(names -> Collections.disjoint(items, names))
+        .flatMap(List::stream)
+        .collect(Collectors.toSet());
+  }
+
+  /**
+   * Returns what the check sees instead of a secret's values, or null if the change's author may
+   * know them. Two secrets look different, unless one is the other under a new name.
+   */
+  private static @Nullable String standIn(ChangeSet changeSet, String item, boolean isEdited) {
+    Renaming renaming = changeSet.origin().renaming();
+    if (isEdited && renaming != null && renaming.touches(item)) {
+      return renaming.moves(item) ? renaming.newName(item) : item;
+    }
+    boolean isKnown =
+        changeSet.terms().initiator().mayReveal(item)
+            || (isEdited
+                && (changeSet.origin().kind().isSource() || changeSet.mayReveal().test(item)));
+    return isKnown ? null : item;
+  }
+
   /** Returns the readers of the items that a plan changes, or would change if they were valid. */
   public static AffectedApplications of(Plan plan) {
-    List<Preview.Edit> edits = new ArrayList<>();
-    plan.changedSteps().forEach(step -> edits.add(edit(step)));
+    List<Preview.Edit> edits = new ArrayList<>(plan.impact().edits());
     plan.invalidItems().forEach(item -> edits.add(emptied(item)));
-    ChangeAnalysis analysis = ChangeAnalysis.of(plan.state(), plan.namespace(), edits);
+    ChangeAnalysis analysis =
+        plan.invalidItems().isEmpty()
+            ? plan.impact().applications()
+            : ChangeAnalysis.of(plan.state(), plan.namespace(), edits);
     Map<String, Set<String>> readers = analysis.readers();
     Set<String> registered = new TreeSet<>(analysis.registered());
     registered.retainAll(names(readers));
@@ -75,52 +127,6 @@ public final class PlanReaders {
         .forEach(
             (item, names) -> readers.computeIfAbsent(item, first -> new TreeSet<>()).addAll(names));
     return readers;
-  }
-
-  /**
-   * Returns whether one of some configurations would use a changed item, with or without its
-   * canaries. Unlike the index, this follows what secrets include. It is true if that is unknown.
-   */
-  public static boolean isReadByAny(Plan plan, Set<ClientSpec> clients) {
-    if (clients.isEmpty()) {
-      return false;
-    }
-    List<Preview.Edit> edits = plan.changedSteps().stream().map(PlanReaders::edit).toList();
-    var after = Preview.of(Preview.withoutDataBudget(plan.state()), plan.namespace(), edits);
-    if (after.rejection() != null || after.missingItem() != null) {
-      return true;
-    }
-    var configs = new EffectiveConfigs(plan.planner().secrets());
-    Set<String> used = new HashSet<>();
-    for (ClientSpec client : clients) {
-      for (boolean isCanary : List.of(false, true)) {
-        try {
-          configs.layersUncached(after.state(), client, new ItemCollector(used, isCanary));
-        } catch (EffectiveException broken) {
-          // The process's own load ends at the same point.
-        } catch (SecretException unreadable) {
-          return true;
-        }
-      }
-    }
-    return edits.stream().map(Preview.Edit::item).anyMatch(used::contains);
-  }
-
-  private record ItemCollector(Set<String> items, boolean isCanary) implements Viewer {
-    @Override
-    public boolean mayReveal(String item) {
-      return true;
-    }
-
-    @Override
-    public void checkRead(String item) {
-      items.add(item);
-    }
-
-    @Override
-    public boolean receives(Rollout rollout) {
-      return isCanary;
-    }
   }
 
   /** Inverts a map from items to their readers. */

@@ -4,6 +4,8 @@ import dev.muster.config.ParseExecutor;
 import dev.muster.config.WriteResult;
 import dev.muster.config.WriteResult.Rejected;
 import dev.muster.config.change.ItemVersion.Validation;
+import dev.muster.config.harm.Harm;
+import dev.muster.config.harm.HarmFinding;
 import dev.muster.config.history.ChangeRecord.End;
 import dev.muster.config.history.Releases;
 import dev.muster.config.history.Releases.Release;
@@ -128,11 +130,24 @@ public class RolloutWriter {
           Preconditions.checkRollout(precondition, item, rollout);
           var effect = rollout == null ? WriteResult.Effect.CREATED : WriteResult.Effect.REPLACED;
           PlannedWrite write =
-              CheckedPlan.forPublication(planner.plan(state, changeSet))
-                  .toWrite()
-                  .withResult(done -> PlannedWrite.written(done, effect, 0, true));
+              CheckedPlan.forPublication(planner.plan(state, changeSet.withRule(_ -> overwrites(rollout, publication, precondition)))) .toWrite() .withResult(done -> PlannedWrite.written(done, effect, 0, true));
           return reportingHalt(write, namespace, item, rollout, plan);
         });
+  }
+
+  /** Finds a colleague's running rollout that a new one replaces without naming its revision. */
+  private static List<HarmFinding> overwrites(
+      @Nullable Rollout rollout, Publication publication, Precondition precondition) {
+    if (rollout == null
+        || rollout.isHalted()
+        || precondition instanceof Precondition.Modified
+        || rollout.publication().author().equals(publication.author())) {
+      return List.of();
+    }
+    String summary =
+        "The change would replace another author's running rollout of {items}, whose content"
+            + " would be lost. Wait for its end, or abort it.";
+    return List.of(HarmFinding.of(Harm.OVERWRITE, summary, List.of(rollout.item()), List.of()));
   }
 
   /** Updates a rollout's plan, for example to raise its percentage or pause it. */

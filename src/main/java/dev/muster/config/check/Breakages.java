@@ -1,6 +1,5 @@
 package dev.muster.config.check;
 
-import dev.muster.config.effective.layer.ClientSpec;
 import dev.muster.config.harm.Harm;
 import dev.muster.config.harm.HarmFinding;
 import dev.muster.error.ErrorCode;
@@ -26,13 +25,15 @@ final class Breakages {
     this.edited = edited;
   }
 
-  void add(ClientSpec client, MusterException error, Set<String> items, boolean mayQuoteSecret) {
+  void add(Verdict.Failure failure) {
+    ErrorCode code = failure.error().code();
+    boolean mayQuoteSecret = !failure.secrets().isEmpty();
     Breakage same =
         byError.computeIfAbsent(
-            cause(error),
-            first -> new Breakage(error.code(), mayQuoteSecret, new HashSet<>(), new HashSet<>()));
-    same.applications.add(client.app());
-    same.items.addAll(items);
+            cause(failure.error()),
+            first -> new Breakage(code, mayQuoteSecret, new HashSet<>(), new HashSet<>()));
+    same.applications.add(failure.client().app());
+    same.items.addAll(failure.items());
   }
 
   /**

@@ -52,7 +52,7 @@ public final class FailingReads {
   public Map<ClientSpec, String> find(State state) {
     followProcesses(state);
     followItems(state);
-    var source = LayerSource.withSecretValues(state, namespace, secrets);
+    var source = new LayerSource(state, namespace, secrets, item -> null);
     for (ClientSpec request : List.copyOf(due)) {
       loaded = loaded.without(request);
       reasons.remove(request);

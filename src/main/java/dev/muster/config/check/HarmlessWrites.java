@@ -1,6 +1,10 @@
 package dev.muster.config.check;
 
+import dev.muster.config.application.process.EnvFileReaders;
+import dev.muster.config.application.process.Processes;
+import dev.muster.config.effective.Preview;
 import dev.muster.config.effective.layer.LayerName;
+import dev.muster.config.effective.parse.ParsedItem;
 import dev.muster.config.effective.parse.ParsedItemCache;
 import dev.muster.config.item.Content;
 import dev.muster.format.Format;
@@ -9,12 +13,13 @@ import dev.muster.store.core.State;
 import dev.muster.store.namespace.NamespaceNodes;
 import org.jspecify.annotations.Nullable;
 
-/** The fast path of the check: recognizes the writes that need no {@link BreakCheck}. */
+/** The fast path of the check: recognizes the writes that need no {@link ChangeImpact}. */
 public final class HarmlessWrites {
   private HarmlessWrites() {}
 
   /**
-   * Returns whether a write obviously neither breaks a running process nor takes a key from it.
+   * Returns whether a write obviously neither breaks a running process nor takes a key from it, and
+   * leaves a layer with keys.
    * Fast enough for an event loop.
    *
    * @param before null if the item is new
@@ -22,7 +27,9 @@ public final class HarmlessWrites {
    */
   public static boolean isHarmless(
       State state, String namespace, String item, @Nullable Node before, @Nullable Node after) {
-    if (!isInert(item, after) || !BreakCheck.knowsAllProcesses(state)) {
+    boolean isInert =
+ after == null ? isInertDeletion(state, namespace, item) : isInert(item, after);
+ if (!isInert || !Processes.areAllRecorded(state)) {
       return false;
     }
     if (state.tree().find(NamespaceNodes.processes(namespace)) == null) {
@@ -37,23 +44,40 @@ public final class HarmlessWrites {
     return reads != null && reads.isUnaffectedBy(write, readers);
   }
 
-  /**
-   * Returns whether a version cannot by itself make a configuration fail: it is no layer, or a
-   * small one of literal values. Fast enough for an event loop.
-   */
-  public static boolean isInert(String item, @Nullable Node version) {
-    if (version == null) {
-      return item.contains(".") && Format.ofName(item).filter(Format::isStructured).isEmpty();
+  /** Returns whether an edit cannot by itself make a configuration fail, or take a file from it. */
+  static boolean isInert(State state, String namespace, Preview.Edit edit) {
+    Content content = edit.content();
+    if (content == null) {
+      return isInertDeletion(state, namespace, edit.item());
     }
-    Content content = Content.of(version);
-    if (!content.format(item).isStructured() && LayerName.parse(item) == null) {
+    
+    return edit.writesSecret()
+        ? !mayBeLayer(edit.item(), content)
+        : isInert(
+            edit.item(), content.toNode());
+  }
+
+  /** Returns whether a version is no layer, or a small one that has keys with literal values. */
+  private static boolean isInert(String item, Node version) {
+    if (!mayBeLayer(item, Content.of(version))) {
       return true;
     }
     try {
-      return ItemWrite.isLiteral(ParsedItemCache.SHARED.inlineReader().read(item, version));
+      ParsedItem parsed = ParsedItemCache.SHARED.inlineReader().read(item, version);
+      return ItemWrite.isLiteral(parsed) && parsed.size().properties() > 0;
     } catch (ParsedItemCache.NeedsWorkerException large) {
       return false;
     }
+  }
+
+  private static boolean mayBeLayer(String item, Content content) {
+    return content.format(item).isStructured() || LayerName.parse(item) != null;
+  }
+
+  private static boolean isInertDeletion(State state, String namespace, String item) {
+    return item.contains(".")
+        && Format.ofName(item).filter(Format::isStructured).isEmpty()
+        && !EnvFileReaders.isEnvFile(state, namespace, item);
   }
 
   /** Returns whether a process that reads the item by itself keeps its access and its keys. */

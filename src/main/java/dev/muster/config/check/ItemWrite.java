@@ -2,7 +2,6 @@ package dev.muster.config.check;
 
 import dev.muster.config.ChangedChildren;
 import dev.muster.config.application.Outline;
-import dev.muster.config.application.process.LostKeys;
 import dev.muster.config.effective.parse.ParsedItem;
 import dev.muster.config.effective.parse.ParsedItemCache;
 import dev.muster.config.item.Configs;
@@ -67,7 +66,7 @@ record ItemWrite(String item, @Nullable Node before, @Nullable Node after) {
       ParsedItem parsed = inline.read(item, after);
       return isLiteral(parsed)
           && !Content.of(after).contains(TextCipher.MARKER)
-          && LostKeys.areImpossible(inline.read(item, before), parsed);
+          && Shrinkage.keepsValues(inline.read(item, before), parsed);
     } catch (ParsedItemCache.NeedsWorkerException large) {
       return false;
     }

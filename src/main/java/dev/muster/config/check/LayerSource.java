@@ -1,6 +1,7 @@
 package dev.muster.config.check;
 
 import dev.muster.config.application.Outline;
+import dev.muster.config.application.PreviewedChange;
 import dev.muster.config.application.WorkBudget;
 import dev.muster.config.effective.Preview;
 import dev.muster.config.effective.layer.ClientSpec;
@@ -13,15 +14,18 @@ import dev.muster.config.rights.ProcessAccess;
 import dev.muster.config.secret.SecretException;
 import dev.muster.config.secret.Secrets;
 import dev.muster.format.Property;
-import dev.muster.store.core.Bytes;
 import dev.muster.store.core.Node;
 import dev.muster.store.core.State;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -30,8 +34,8 @@ import org.jspecify.annotations.Nullable;
  * The items of one state, as the check reads them. For one worker.
  *
  * <p>A secret keeps its includes, imports, profiles and references, because those decide whether a
- * configuration loads. Its values are dropped. Otherwise a caller without the reveal permission
- * could test guesses of them with dry runs.
+ * configuration loads. A stand-in replaces its values, unless the caller may reveal them. Otherwise
+ * a caller could test guesses of them with dry runs.
  */
 final class LayerSource {
   /** Matches a reference whose name is itself computed, such as <code>${db.${region}}</code>. */
@@ -41,63 +45,49 @@ final class LayerSource {
   final WorkBudget budget;
   private final String namespace;
   private final Secrets secrets;
-  private final boolean keepsSecretValues;
+  private final Function<String, @Nullable String> standIns;
 
-  /** The secrets that a change writes, which are empty in its preview. */
-  private final Map<String, Content> plannedSecrets;
+  /** The edits of a change whose items are empty in its preview. */
+  private final Map<String, Preview.Edit> plannedSecrets;
 
   private final Map<List<?>, ParsedItem> readSecrets = new HashMap<>();
   private final IdentityHashMap<ParsedItem, Boolean> computesNames = new IdentityHashMap<>();
 
   LayerSource(State state, String namespace, Secrets secrets) {
-    this(state, namespace, secrets, false, Map.of(), new WorkBudget());
+    this(state, namespace, secrets, ChangeImpact.Terms.PLAIN.standIns());
   }
 
-  /** Returns the items as processes get them. Never use it to check a change or a dry run. */
-  static LayerSource withSecretValues(State state, String namespace, Secrets secrets) {
-    return new LayerSource(state, namespace, secrets, true, Map.of(), new WorkBudget());
+  /** Creates a source with {@linkplain ChangeImpact.Terms other stand-ins}. */
+  LayerSource(
+      State state, String namespace, Secrets secrets, Function<String, @Nullable String> standIns) {
+    this(state, namespace, secrets, standIns, Map.of(), new WorkBudget());
   }
 
   private LayerSource(
       State state,
       String namespace,
       Secrets secrets,
-      boolean keepsSecretValues,
-      Map<String, Content> plannedSecrets,
+      Function<String, @Nullable String> standIns,
+      Map<String, Preview.Edit> plannedSecrets,
       WorkBudget budget) {
     this.state = state;
     this.namespace = namespace;
     this.secrets = secrets;
-    this.keepsSecretValues = keepsSecretValues;
+    this.standIns = standIns;
     this.plannedSecrets = plannedSecrets;
     this.budget = budget;
   }
 
-  /** Returns the items after some edits, or null if the state machine rejects one of those. */
-  @Nullable LayerSource after(List<Preview.Edit> edits) {
-    Map<String, Content> planned = new HashMap<>();
-    State after = Preview.withoutDataBudget(state);
-    // One at a time, because the edits together may exceed the size of a transaction.
-    for (Preview.Edit edit : edits) {
-      Content content = edit.content();
-      if (content != null && edit.writesSecret()) {
-        planned.put(edit.item(), content);
-        content = content.withData(Bytes.EMPTY, false);
-      }
-      var result =
-          Preview.of(
-              after, namespace, List.of(new Preview.Edit(edit.item(), content, edit.metadata())));
-      if (result.rejection() != null) {
-        return null;
-      }
-      after = result.state();
-    }
-    return new LayerSource(after, namespace, secrets, false, planned, budget);
+  /** Returns the items after a change. */
+  LayerSource after(PreviewedChange change) {
+    return new LayerSource(change.after(), namespace, secrets, standIns, change.secrets(), budget);
   }
 
   /** Returns a search for the grants that processes lack to read these items. */
   ProcessAccess access() {
-    return new ProcessAccess(state, namespace, this::read, plannedSecrets.keySet());
+    Set<String> written = new HashSet<>(plannedSecrets.keySet());
+    written.removeIf(item -> !Objects.requireNonNull(plannedSecrets.get(item)).writesSecret());
+    return new ProcessAccess(state, namespace, this::read, written);
   }
 
   boolean isSecret(String item, Node node) {
@@ -116,34 +106,38 @@ final class LayerSource {
             client.configServer() != null,
             client.envFiles().contains(item)),
         first -> {
-          Content stored = plannedSecrets.getOrDefault(item, Content.of(node));
+          Preview.Edit planned = plannedSecrets.get(item);
+ Content stored = planned == null ? Content.of(node) : Objects.requireNonNull(planned.content());
           Content plain =
               stored.isEncrypted()
                   ? stored.withData(secrets.decrypt(state, namespace, item, stored.data()), false)
                   : stored;
           ParsedItem parsed =
               budget.parsed(ParsedItemCache.SHARED.forClient(client).parse(item, plain));
-          return keepsSecretValues ? parsed : withoutValues(parsed);
+          String standIn = standIns.apply(item);
+ return standIn == null ? parsed : withoutValues(parsed, standIn);
         });
   }
 
-  private static ParsedItem withoutValues(ParsedItem secret) {
+  private static ParsedItem withoutValues(ParsedItem secret, String standIn) {
     List<Section> sections = new ArrayList<>();
     for (Section section : secret.sections()) {
       Map<String, Property> properties = new LinkedHashMap<>(section.properties());
       properties.replaceAll(
-          (key, property) -> Outline.selectsLayers(key) ? property : onlyReferences(property));
+          (key, property) -> Outline.selectsLayers(key) ? property : onlyReferences(property, standIn));
       sections.add(
           new Section(section.activation(), section.prefix(), properties, section.includes()));
     }
     return new ParsedItem(sections, secret.error(), secret.size());
   }
 
-  private static Property onlyReferences(Property property) {
+  private static Property onlyReferences(Property property, String standIn) {
     Template template = Template.of(property);
     List<String> keys = template == null ? List.of() : template.keys();
+    // An item's name may itself look like a reference.
+    String text = "secret-" + standIn.replace('$', '_');
     return property.withText(
-        keys.stream().map("${%s}"::formatted).collect(Collectors.joining("", "secret", "")));
+        keys.stream().map("${%s}"::formatted).collect(Collectors.joining("", text, "")));
   }
 
   /** Returns whether a value from any layer can decide which key or file an item refers to. */

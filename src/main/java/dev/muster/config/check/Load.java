@@ -12,6 +12,7 @@ import dev.muster.config.secret.SecretException;
 import dev.muster.error.MusterException;
 import dev.muster.store.core.Node;
 import java.util.HashSet;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -29,6 +30,7 @@ final class Load implements Viewer {
   private final Predicate<Rollout> canaries;
   private boolean computesNames;
   private @Nullable Layers layers;
+  private @Nullable PartialConfig config;
   private @Nullable MusterException error;
 
   /** Searches for the layers, with the content of the selected canaries. */
@@ -54,7 +56,20 @@ final class Load implements Viewer {
 
   /** Resolves the references, and returns why the configuration fails, or null. */
   @Nullable MusterException failure() {
-    return layers == null ? error : source.budget.check(new PartialConfig(layers));
+    return layers == null ? error : source.budget.check(config());
+  }
+
+  /** Returns the values of a configuration that has no {@link #failure}. */
+  PartialConfig config() {
+    if (config == null) {
+      config = new PartialConfig(Objects.requireNonNull(layers));
+    }
+    return config;
+  }
+
+  /** Returns a new set of the items that are layers. */
+  Set<String> layerItems() {
+    return new HashSet<>(layers == null ? Set.of() : layers.revisions().keySet());
   }
 
   /** Returns whether a change to a plain value can make this configuration fail. */
@@ -62,11 +77,11 @@ final class Load implements Viewer {
     return computesNames;
   }
 
-  /** Returns whether a failure's message may quote a secret. */
-  boolean mayQuoteSecret(MusterException failure) {
-    return failure.member("item") instanceof String item
-        ? secrets.contains(item)
-        : !secrets.isEmpty();
+  /** Returns the secrets that a failure's message may quote. */
+  Set<String> quotableSecrets(MusterException failure) {
+    return failure.member("item") instanceof String item && !secrets.contains(item)
+        ? Set.of()
+        : secrets;
   }
 
   @Override

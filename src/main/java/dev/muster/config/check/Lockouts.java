@@ -12,7 +12,6 @@ import dev.muster.config.item.Content;
 import dev.muster.config.rights.ProcessAccess;
 import dev.muster.config.rights.ProcessCredentials;
 import dev.muster.store.core.Node;
-import dev.muster.store.core.State;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -21,16 +20,12 @@ import java.util.stream.Stream;
 
 /** Finds the running processes that may read their configuration now, but not after a change. */
 final class Lockouts {
-  private final State state;
-  private final String namespace;
-  private final List<Preview.Edit> edits;
+  private final ChangeImpact impact;
   private final ProcessAccess now;
   private final ProcessAccess then;
 
-  Lockouts(LayerSource before, LayerSource after, String namespace, List<Preview.Edit> edits) {
-    this.state = before.state;
-    this.namespace = namespace;
-    this.edits = edits;
+  Lockouts(ChangeImpact impact, LayerSource before, LayerSource after) {
+    this.impact = impact;
     this.now = before.access();
     this.then = after.access();
   }
@@ -50,7 +45,7 @@ final class Lockouts {
         Identity caller =
             credential == null
                 ? null
-                : ProcessCredentials.identity(state, credential, state.timeMillis());
+                : ProcessCredentials.identity(impact.state, credential, impact.state.timeMillis());
         if (credential == null || caller == null) {
           continue; // An invalid credential is no consequence of the change.
         }
@@ -64,7 +59,7 @@ final class Lockouts {
       }
     }
     if (!isComplete && found.isEmpty()) {
-      throw BreakCheck.incomplete(
+      throw impact.incomplete(
           "A process without the reveal permission reads more items than are recorded, and may read the new secret.");
     }
     return List.copyOf(found.values());
@@ -72,11 +67,11 @@ final class Lockouts {
 
   /** Returns whether a caller may read an item that becomes a secret, but may not reveal it. */
   private boolean mayLoseAnItem(Identity caller) {
-    return edits.stream()
+    return impact.edits.stream()
         .filter(Preview.Edit::writesSecret)
         .map(Preview.Edit::item)
         .anyMatch(item -> {
-          Node node = Configs.find(state, namespace, item);
+          Node node = Configs.find(impact.state, impact.namespace, item);
           return node != null
               && !Content.of(node).isEncrypted()
               && now.allowsOnItem(caller, Verb.READ, item)
@@ -88,7 +83,7 @@ final class Lockouts {
     return HarmFinding.of(
             Harm.BREAK,
             "After the change to {items}, running processes of {applications} may not read their configuration.",
-            edits.stream().map(Preview.Edit::item).toList(),
+             impact.edits.stream().map(Preview.Edit::item).toList(),
             List.of(application))
         .withCause(cause, reader -> reader.showsCredentials(application));
   }

@@ -22,8 +22,7 @@ public final class RunningReaders {
   }
 
   private static List<String> of(State state, String namespace, Set<String> items) {
-    return ProcessIndex.of(state, namespace).concernedBy(items, Set.of()).stream()
-        .filter(process -> !process.isEnded())
+    return ProcessIndex.of(state, namespace).running(items, Set.of()).stream()
         .flatMap(process -> Stream.ofNullable(process.application()))
         .toList();
   }

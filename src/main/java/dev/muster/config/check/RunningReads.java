@@ -2,6 +2,7 @@ package dev.muster.config.check;
 
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
+import dev.muster.config.application.FilledObjects;
 import dev.muster.config.application.process.ClientIndex;
 import dev.muster.config.application.process.ClientProcess;
 import dev.muster.config.application.process.ProcessIndex;
@@ -18,12 +19,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The effective configurations that running processes read, by the names that they depend on. With
+ * The effective configurations that running processes read or bridges fill, by the names that they depend on. With
  * it, a check loads only the configurations that a change can concern. Immutable.
  *
  * <p>A process's record says which configuration it requests. Its files are searched for here,
@@ -47,6 +49,8 @@ final class RunningReads {
   private final String namespace;
   private final @Nullable Node items;
   private final @Nullable Node rollouts;
+  private final @Nullable Node bridges;
+  private final Set<ClientSpec> filled;
 
   /** The revision of each item's canary, unless that has halted. */
   private final Map<String, Long> canaries;
@@ -59,13 +63,16 @@ final class RunningReads {
       State state,
       String namespace,
       Map<String, Long> canaries,
-      ProcessIndex processes,
+ Set<ClientSpec> filled,
+ ProcessIndex processes,
       ClientIndex<ClientSpec> clients,
       SearchIndex searches) {
     this.namespace = namespace;
     this.items = state.tree().find(NamespaceNodes.configs(namespace));
     this.rollouts = state.tree().find(Rollouts.path(namespace));
-    this.canaries = canaries;
+    this.bridges = state.tree().find(NamespaceNodes.bridges(namespace));
+ this.canaries = canaries;
+ this.filled = filled;
     this.processes = processes;
     this.clients = clients;
     this.searches = searches;
@@ -79,7 +86,7 @@ final class RunningReads {
       var clients = new ClientIndex<ClientSpec>(process -> requestsOf(process, namespace));
       earlier =
           new RunningReads(
-              source.state, namespace, Map.of(), ProcessIndex.EMPTY, clients, SearchIndex.EMPTY);
+              source.state, namespace, Map.of(), Set.of(), ProcessIndex.EMPTY, clients, SearchIndex.EMPTY);
     }
     RunningReads current = earlier.updated(source);
     if (key != null && current != null) {
@@ -96,7 +103,8 @@ final class RunningReads {
     if (key == null
         || earlier == null
         || !earlier.processes.isOf(state, namespace)
-        || earlier.rollouts != state.tree().find(Rollouts.path(namespace))) {
+        || earlier.rollouts != state.tree().find(Rollouts.path(namespace))
+ || earlier.bridges != state.tree().find(NamespaceNodes.bridges(namespace))) {
       return null;
     }
     List<ItemWrite> writes = earlier.writesUntil(state, INLINE_WRITES_MAX + 1);
@@ -108,7 +116,7 @@ final class RunningReads {
         new RunningReads(
             state,
             namespace,
-            earlier.canaries,
+            earlier.canaries, earlier.filled,
             earlier.processes,
             earlier.clients,
             earlier.searches);
@@ -150,21 +158,26 @@ final class RunningReads {
           .forEach(process -> requestsOf(process, namespace).forEach(stale::add));
     }
     ClientIndex<ClientSpec> requested = running;
-    stale.removeIf(request -> searches.contains(request) && !requested.get(request).isEmpty());
+    Set<ClientSpec> filledNow =FilledObjects.in(state, namespace);
+    stale.addAll(filled);
+    stale.addAll(filledNow);
+    Predicate<ClientSpec> isRead =
+        request -> !requested.get(request).isEmpty() || filledNow.contains(request);
+    stale.removeIf(request -> searches.contains(request) && isRead.test(request));
 
     Map<String, Long> canariesNow = canariesIn(state);
     changedItems(state, canariesNow).flatMap(searches::dependingOn).forEach(stale::add);
     SearchIndex index = searches;
     for (ClientSpec request : stale) {
       index = index.without(request);
-      if (!requested.get(request).isEmpty()) {
+      if (isRead.test(request)) {
         if (!source.budget.trySearch()) {
           return null;
         }
         index = index.with(request, search(source, request, !canariesNow.isEmpty()));
       }
     }
-    return new RunningReads(state, namespace, canariesNow, now, requested, index);
+    return new RunningReads(state, namespace, canariesNow, filledNow, now, requested, index);
   }
 
   private static List<Load> search(LayerSource source, ClientSpec request, boolean hasCanaries) {

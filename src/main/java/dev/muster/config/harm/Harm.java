@@ -2,6 +2,8 @@ package dev.muster.config.harm;
 
 import com.fasterxml.jackson.annotation.JsonValue;
 import dev.muster.error.MusterException;
+import dev.muster.store.core.Feature;
+import dev.muster.store.core.State;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.EnumSet;
@@ -13,9 +15,12 @@ import org.jspecify.annotations.Nullable;
 
 /** A way in which a change does harm. A caller who intends one allows it by its permanent name. */
 public enum Harm {
-  /** A configuration that a running process reads would fail, or the process may not read it. */
+  /** An application's configuration would fail, or a running process may not read it. */
   BREAK,
-  /** An item's content would be replaced with nothing, or with white space. */
+
+  /** A reader would lose a whole file that gives it values, or a host the folder that it syncs. */
+  DROP,
+  /** An item's content would be replaced with nothing, or would lose all of its keys. */
   EMPTY,
   /** Items that the change does not name would be deleted. */
   DELETE,
@@ -23,7 +28,7 @@ public enum Harm {
   SHARED,
   /** An earlier secret would return, or a configuration would lack one of its secret layers. */
   SECRET,
-  /** A value that somebody has published since the change was written would be discarded. */
+  /** Somebody else's rollout, or a value published since the change was written, would be lost. */
   OVERWRITE;
 
   @JsonValue
@@ -57,6 +62,14 @@ public enum Harm {
     return harms.isEmpty()
         ? ""
         : String.join(",", harms.stream().sorted().map(Harm::text).toList());
+  }
+
+  /**
+   * Returns whether all members know this harm. One that does not could not read a change that
+   * allows it, so until then the harm is neither looked for nor stored.
+   */
+  public boolean isKnownIn(State state) {
+    return this != DROP || state.settings().has(Feature.FULL_HISTORY);
   }
 
   /** Returns the harms of both sets. */

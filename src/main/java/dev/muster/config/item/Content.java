@@ -16,11 +16,13 @@ import dev.muster.store.core.Bytes;
 import dev.muster.store.core.LimitExceededException;
 import dev.muster.store.core.Limits;
 import dev.muster.store.core.Node;
+import dev.muster.store.core.Stat;
 import java.nio.charset.Charset;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
+import org.pcollections.TreePMap;
 
 /** An item's media type and data. The data of a secret is stored encrypted. */
 public record Content(String type, Bytes data, boolean isEncrypted) {
@@ -141,6 +143,12 @@ public record Content(String type, Bytes data, boolean isEncrypted) {
     return next.equals(data) || "utf-8".equalsIgnoreCase(declaredCharset())
         ? replaced
         : replaced.withCharset(null);
+  }
+
+  /** Returns an item's node with this content, which must not be encrypted, and no metadata. */
+  public Node toNode() {
+    return Node.assemble(
+        data, TreePMap.singleton(Configs.CONTENT_TYPE, type), Stat.ROOT, TreePMap.empty());
   }
 
   public Content withData(Bytes otherData, boolean encrypted) {

@@ -8,7 +8,6 @@ import dev.muster.access.permission.TreeAddresses;
 import dev.muster.access.permission.Verb;
 import dev.muster.access.role.Authorizer;
 import dev.muster.access.role.Roles;
-import dev.muster.config.application.ChangeAnalysis.SecretReader;
 import dev.muster.config.application.process.ClientProcess;
 import dev.muster.config.application.process.Credential;
 import dev.muster.config.application.process.ProcessRecord;
@@ -48,6 +47,12 @@ import java.util.stream.Stream;
  * rights. Processes with the same roles and the same request share one search. For one worker.
  */
 public final class ProcessAccess {
+  /** Decrypts and parses a secret by a client's rules. */
+  @FunctionalInterface
+  public interface SecretReader {
+    ParsedItem read(ClientSpec client, String item, Node node);
+  }
+
   private static final Authorizer AUTHORIZER = new Authorizer();
 
   /**
@@ -198,8 +203,8 @@ public final class ProcessAccess {
         return ParsedItemCache.SHARED.forClient(client).get(item, node);
       }
       ParsedItem secret = secrets.read(client, item, node);
-      hasReadSecret |= secret != null;
-      return secret != null ? secret : ParsedItem.EMPTY;
+      hasReadSecret = true;
+      return secret;
     }
 
     /** Returns whether an item is a secret, and if so requires the grant to reveal it. */

@@ -4,9 +4,12 @@ import dev.muster.config.item.ConfigPages;
 import dev.muster.config.item.Content;
 import dev.muster.config.item.ItemMetadata;
 import dev.muster.config.item.MetadataChange;
+import dev.muster.config.label.LabelView;
 import dev.muster.file.TextFiles;
 import dev.muster.store.core.Bytes;
+import dev.muster.store.core.Node;
 import dev.muster.store.core.State;
+import dev.muster.store.namespace.NamespaceNodes;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -22,7 +25,6 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -130,10 +132,21 @@ public record Bundle(
 
   /** Returns the names of a namespace's secrets. */
   public static SortedSet<String> secretsOf(State state, String namespace) {
-    return ConfigPages.page(state, namespace, "", "", Integer.MAX_VALUE).items().stream()
-        .filter(item -> Content.of(item.node()).isEncrypted())
-        .map(ConfigPages.Item::name)
-        .collect(Collectors.toCollection(TreeSet::new));
+    SortedSet<String> names = new TreeSet<>();
+    addSecrets(LabelView.of(state, namespace).tree().children(NamespaceNodes.configs(namespace)), "", names);
+    return names;
+  }
+
+  /** Builds no name for a plain item, because every promotion of one file asks for the secrets. */
+  private static void addSecrets(Map<String, Node> folder, String prefix, Set<String> names) {
+    folder.forEach((name, node) -> {
+      if (ItemMetadata.isSecret(node.attributes())) {
+        names.add(prefix + name);
+      }
+      if (!node.children().isEmpty()) {
+        addSecrets(node.children(), prefix + name + "/", names);
+      }
+    });
   }
 
   /** Returns this bundle with one more warning. */

@@ -42,6 +42,11 @@ public class CallInitiator implements Initiator {
   }
 
   @Override
+  public boolean mayReveal(String item) {
+    return call.isAllowed(Verb.REVEAL, Addresses.item(namespace, item));
+  }
+
+  @Override
   public boolean showsApplication(String name) {
     return visible().includes(name);
   }

@@ -3,10 +3,10 @@ package dev.muster.service.config;
 import dev.muster.access.permission.Verb;
 import dev.muster.config.application.ChangeAnalysis;
 import dev.muster.config.application.RevealedEnvFiles;
-import dev.muster.config.application.process.LostKeys;
-import dev.muster.config.application.process.LostKeys.Loss;
-import dev.muster.config.application.process.LostKeys.Move;
-import dev.muster.config.effective.Preview;
+import dev.muster.config.change.Plan;
+import dev.muster.config.check.LostKeys;
+import dev.muster.config.check.LostKeys.Loss;
+import dev.muster.config.check.LostKeys.Move;
 import dev.muster.config.effective.layer.EffectiveLimits;
 import dev.muster.config.item.Configs;
 import dev.muster.config.item.Content;
@@ -26,16 +26,11 @@ public final class LossWarnings {
 
   private LossWarnings() {}
 
-  /**
-   * Returns the warnings about edits that {@code before} does not have yet. Call it on a worker.
-   */
-  public static List<String> of(
-      Call call,
-      State before,
-      String namespace,
-      List<Preview.Edit> edits,
-      RevealedEnvFiles revealed) {
-    LostKeys lost = LostKeys.of(before, namespace, edits, revealed);
+  /** Returns the warnings about a plan. Call it on a worker. */
+  static List<String> of(Call call, Plan plan, RevealedEnvFiles revealed) {
+    State before = plan.state();
+    String namespace = plan.namespace();
+    LostKeys lost = LostKeys.of(plan.impact(), revealed);
     var visible = new VisibleApplications(call, before, namespace);
     List<String> warnings = new ArrayList<>();
     for (Loss loss : lost.found()) {

@@ -6,23 +6,22 @@ import dev.muster.config.change.CheckedPlan;
 import dev.muster.config.change.ItemVersion;
 import dev.muster.config.change.Plan;
 import dev.muster.config.change.Plan.Step;
-import dev.muster.config.change.PlanReaders;
-import dev.muster.config.check.HarmlessWrites;
-import dev.muster.config.effective.EffectiveConfigs;
-import dev.muster.config.effective.Preview;
-import dev.muster.config.effective.layer.LayerName;
+import dev.muster.config.check.ChangeImpact;
+import dev.muster.config.check.Verdict;
+import dev.muster.config.effective.layer.EffectiveLimits;
 import dev.muster.config.item.Content;
 import dev.muster.config.secret.TextCipher;
 import dev.muster.service.Addresses;
 import dev.muster.service.Call;
-import dev.muster.store.core.State;
 import jakarta.inject.Singleton;
 import java.time.Duration;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.BiPredicate;
 
 /**
  * Finds what a plan does that is probably intended, but worth a word: the keys that running
@@ -36,12 +35,12 @@ public class PublishWarnings {
   private static final String BUSY =
       "This node was too busy to look for keys that running processes lose.";
 
-  private final EffectiveConfigs configs;
+  
   private final TextCipher cipher;
   private final SecretEnvFiles envFiles;
 
-  PublishWarnings(EffectiveConfigs configs, TextCipher cipher, SecretEnvFiles envFiles) {
-    this.configs = configs;
+  PublishWarnings(TextCipher cipher, SecretEnvFiles envFiles) {
+    
     this.cipher = cipher;
     this.envFiles = envFiles;
   }
@@ -51,35 +50,21 @@ public class PublishWarnings {
     Plan plan = checked.plan();
     List<String> effects =
         checked.wasAnalyzed()
-            ? AnalysisPermits.tryRun(WAIT_MAX, () -> effects(call, checked)).orElse(List.of(BUSY))
+            ? AnalysisPermits.tryRun(WAIT_MAX, () -> ofReaders(call, plan, !plan.impact().isInert())).orElse(List.of(BUSY))
             : List.of();
     return concat(effects, ofContents(call, plan));
   }
 
-  private List<String> effects(Call call, CheckedPlan checked) {
-    Plan plan = checked.plan();
-    State state = plan.state();
-    List<Preview.Edit> edits = plan.changedSteps().stream().map(PlanReaders::edit).toList();
-    var revealed = envFiles.reveal(call, state, plan.namespace(), edits);
-    boolean mayLeaveFailures =
-        plan.changedSteps().stream().anyMatch(step -> mayLeaveFailure(checked, step));
+  /**
+   * Returns the warnings about a plan's readers. Call it on a worker.
+   *
+   * @param withFailures whether to describe the configurations that fail without being harmed: they
+   *     have failed before, or their application is new or retired
+   */
+  public List<String> ofReaders(Call call, Plan plan, boolean withFailures) {
     return concat(
-        LossWarnings.of(call, state, plan.namespace(), edits, revealed),
-        mayLeaveFailures
-            ? failures(call, ChangeAnalysis.of(state, plan.namespace(), edits))
-            : List.of());
-  }
-
-  /** A running application's own file needs no search through all the other applications. */
-  private static boolean mayLeaveFailure(CheckedPlan checked, Step step) {
-    ItemVersion after = step.after();
-    if (after == null) {
-      return !HarmlessWrites.isInert(step.item(), null);
-    }
-    boolean isKnownToLoad =
-        checked.intactApplications().stream()
-            .anyMatch(name -> LayerName.isNamedAfter(step.item(), name));
-    return !isKnownToLoad && !HarmlessWrites.isInert(step.item(), after.toNode());
+        LossWarnings.of(call, plan, envFiles.reveal(call, plan)),
+        withFailures ? failures(call, plan.impact()) : List.of());
   }
 
   /** Returns the warnings that the names and contents of a plan's items cause by themselves. */
@@ -96,25 +81,26 @@ public class PublishWarnings {
         ContentWarnings.ofContents(plan.state(), plan.namespace(), contents, cipher));
   }
 
-  /**
-   * Describes the configurations that fail after a change. Those of a change that has passed the
-   * check have no running process, or have failed before. Call it on a worker.
-   */
-  public List<String> failures(Call call, ChangeAnalysis analysis) {
-    ChangeAnalysis.SecretReader secrets =
-        (client, item, node) ->
-            call.isAllowed(Verb.REVEAL, Addresses.item(client.namespace(), item))
-                ? configs.readSecret(analysis.after(), client, item, node)
-                : null;
+  private static List<String> failures(Call call, ChangeImpact impact) {
+    List<Verdict> verdicts = List.of(impact.onRunning(), impact.onStopped());
+    Map<String, String> byError = new LinkedHashMap<>();
+    verdicts.stream()
+        .flatMap(verdict -> verdict.failures().stream())
+        .limit(EffectiveLimits.WARNINGS_MAX)
+        .forEach(failure -> byError.putIfAbsent(failure.error().detail(), describe(call, failure)));
+    boolean isComplete =
+        verdicts.stream().allMatch(Verdict::isComplete) && impact.applications().isComplete();
     return concat(
-        analysis.failures(secrets).stream().map(at -> describe(call, at)).toList(),
-        analysis.isComplete() ? List.of() : List.of(ChangeAnalysis.INCOMPLETE));
+        List.copyOf(byError.values()), isComplete ? List.of() : List.of(ChangeAnalysis.INCOMPLETE));
   }
 
-  private static String describe(Call call, ChangeAnalysis.Failure failure) {
+  private static String describe(Call call, Verdict.Failure failure) {
     var client = failure.client();
-    if (!failure.items().stream()
-        .allMatch(item -> call.isAllowed(Verb.READ, Addresses.item(client.namespace(), item)))) {
+    BiPredicate<Verb, Set<String>> allows =
+        (verb, items) ->
+            items.stream()
+                .allMatch(item -> call.isAllowed(verb, Addresses.item(client.namespace(), item)));
+    if (!allows.test(Verb.READ, failure.items()) || !allows.test(Verb.REVEAL, failure.secrets())) {
       return "An effective configuration that uses this change fails. Details need read permission on all its layers.";
     }
     String profile =

@@ -3,6 +3,7 @@ package dev.muster.service.config;
 import dev.muster.access.permission.Verb;
 import dev.muster.config.application.RevealedEnvFiles;
 import dev.muster.config.application.process.EnvFileReaders;
+import dev.muster.config.change.Plan;
 import dev.muster.config.effective.Preview;
 import dev.muster.config.effective.parse.ParsedItem;
 import dev.muster.config.item.Configs;
@@ -15,7 +16,6 @@ import dev.muster.store.core.Node;
 import dev.muster.store.core.State;
 import jakarta.inject.Singleton;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -30,10 +30,12 @@ public class SecretEnvFiles {
 
   /** Returns the edited secret env files that the caller may reveal. Call it on a worker. */
   public RevealedEnvFiles reveal(
-      Call call, State before, String namespace, List<Preview.Edit> edits) {
+      Call call, Plan plan) {
+ State before = plan.state();
+ String namespace = plan.namespace();
     Map<String, ParsedItem> oldFiles = new HashMap<>();
     Map<String, ParsedItem> newFiles = new HashMap<>();
-    for (Preview.Edit edit : edits) {
+    for (Preview.Edit edit : plan.impact().edits()) {
       String item = edit.item();
       if (EnvFileReaders.isEnvFile(before, namespace, item)
           && edit.isSecret(before, namespace)

@@ -41,7 +41,7 @@ public final class VisibleApplications {
     this.isLimited = isLimited(call, namespace);
   }
 
-  /** The index costs in proportion to the namespace's applications, so it is found when needed. */
+  /** An update of the index may take long, so it is found when needed. */
   private ApplicationIndex index() {
     if (index == null) {
       index = ApplicationIndex.of(state, namespace);

@@ -12,21 +12,18 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.muster.cluster.Await;
 import dev.muster.config.WriteResult;
-import dev.muster.config.application.ChangeAnalysis;
+import dev.muster.config.application.process.Processes;
 import dev.muster.config.change.DirectChanges;
 import dev.muster.config.change.Initiator;
 import dev.muster.config.change.ItemVersion;
 import dev.muster.config.change.request.ChangeRequests;
 import dev.muster.config.change.request.Proposal;
 import dev.muster.config.change.request.ScheduledRequests;
-import dev.muster.config.effective.EffectiveConfigs;
 import dev.muster.config.effective.Preview;
 import dev.muster.config.effective.layer.ClientSpec;
-import dev.muster.config.effective.layer.ConfigSize;
-import dev.muster.config.effective.layer.EffectiveLimits;
-import dev.muster.config.effective.parse.ParsedItem;
 import dev.muster.config.effective.parse.ParsedItemCache;
 import dev.muster.config.harm.Harm;
+import dev.muster.config.harm.HarmFinding;
 import dev.muster.config.history.Releases;
 import dev.muster.config.item.Configs;
 import dev.muster.config.item.Content;
@@ -46,9 +43,11 @@ import dev.muster.store.leader.LeaderTerm;
 import dev.muster.store.namespace.NamespaceNodes;
 import java.util.List;
 import java.util.Set;
-import java.util.TreeSet;
+import java.util.SortedSet;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -71,9 +70,8 @@ class BreakCheckTest {
   }
 
   @Test
-  void aConfigurationThatStaysBrokenOrHasNoProcessIsNoHarm() {
-    fixture.put("shared/db.yaml", "host: db1");
-    fixture.put("pay.yaml", "muster.include: shared/db.yaml");
+  void aConfigurationThatStaysBrokenIsNoHarm() {
+ fixture.put("shared/db.yaml", "host: db1");
     fixture.put("cart.yaml", "muster.include: [shared/db.yaml, missing.yaml]");
     fixture.run(CART);
     assertPasses(fixture.delete("shared/db.yaml"));
@@ -154,44 +152,42 @@ class BreakCheckTest {
   }
 
   @Test
-  void theWarningsSearchForAnUnreadFileOnlyBehindSecretsThatIncludeFiles() {
+  void protectsAStoppedApplicationWhoseSecretIncludesAFile() {
     fixture.put("shared/db.yaml", "host: db1");
     fixture.putSecret("application.yaml", "password: hunter2");
     fixture.putSecret("cart.yaml", "muster.include: shared/db.yaml");
     for (int i = 0; i < 20; i++) {
       fixture.put("app" + i + ".yaml", "a: 1");
     }
-    var analysis =
-        ChangeAnalysis.of(
-            fixture.store.local(), "n", List.of(new Preview.Edit("shared/db.yaml", null)));
-    Set<String> searched = new TreeSet<>();
-    var configs = new EffectiveConfigs(fixture.secrets);
+    var impact = impactOf(new Preview.Edit("shared/db.yaml", null), item -> item);
 
-    var failures =
-        analysis.failures((client, item, node) -> {
-          searched.add(client.app());
-          return configs.readSecret(analysis.after(), client, item, node);
-        });
-
-    assertEquals(List.of("cart"), failures.stream().map(each -> each.client().app()).toList());
-    assertTrue(searched.size() <= 2, searched::toString);
+    assertEquals(List.of(Set.of("cart")), brokenBy(impact));
+    assertEquals(
+        List.of("cart"),
+        impact.applications().mayReadThroughSecrets((client, item) -> item.equals("cart.yaml")).stream()
+            .map(candidate -> candidate.application().name())
+            .toList());
   }
 
   @Test
-  void theWarningsFollowAnImportThatASecretSelects() {
-    fixture.put("cart.yml", "spring.config.import: tenants/${tenant}.yml");
+  void followsAnImportThatASecretSelectsForACallerWhoMayRevealIt() {
+    fixture.put("tenants/acme.yml", "a: 1");
     fixture.putSecret("application.yml", "tenant: acme");
-    var broken = new Content("application/yaml", Bytes.utf8("a: ["));
-    var analysis =
-        ChangeAnalysis.of(
-            fixture.store.local(), "n", List.of(new Preview.Edit("tenants/acme.yml", broken)));
-    var configs = new EffectiveConfigs(fixture.secrets);
+    fixture.put("cart.yml", "spring.config.import: tenants/${tenant}.yml");
+    var broken =
+        new Preview.Edit("tenants/acme.yml", new Content("application/yaml", Bytes.utf8("a: [")));
 
-    var failures =
-        analysis.failures(
-            (client, item, node) -> configs.readSecret(analysis.after(), client, item, node));
+    assertEquals(List.of(Set.of("cart")), brokenBy(impactOf(broken, item -> null)));
+    assertEquals(List.of(), brokenBy(impactOf(broken, item -> item)));
+  }
 
-    assertEquals(List.of("cart"), failures.stream().map(each -> each.client().app()).toList());
+  private ChangeImpact impactOf(Preview.Edit edit, Function<String, String> standIns) {
+    var terms = new ChangeImpact.Terms(Set.of(), Set::of, standIns);
+    return new ChangeImpact(fixture.store.local(), "n", List.of(edit), fixture.secrets, terms);
+  }
+
+  private static List<SortedSet<String>> brokenBy(ChangeImpact impact) {
+    return impact.harms(Set.of(), false).stream().map(HarmFinding::applications).toList();
   }
 
   @Test
@@ -311,7 +307,7 @@ class BreakCheckTest {
   void withoutRoomForRecordsEveryKnownApplicationCountsAsRunning() {
     fixture.put("shared/db.yaml", "host: db1");
     fixture.put("cart.yaml", "muster.include: shared/db.yaml");
-    var filler =
+ var filler =
         new Change.Put(
             NamespaceNodes.PROCESSES.child("other"),
             Bytes.wrap(new byte[900_000]),
@@ -323,24 +319,33 @@ class BreakCheckTest {
             new Change.SetDataBudget(3_000_000));
     assertInstanceOf(
         Reply.Done.class, fixture.store.submit(new Command.Transact(List.of(), changes)).join());
-    assertFalse(BreakCheck.knowsAllProcesses(fixture.store.local()));
+    assertFalse(Processes.areAllRecorded(fixture.store.local()));
 
     assertTrue(isRefused(fixture.delete("shared/db.yaml")));
     assertPasses(fixture.put("shared/db.yaml", "host: db2"));
   }
 
   @Test
-  void aCheckThatCannotFinishDoesNotPass() {
-    fixture.put("application.yaml", "a: 1");
-    for (int i = 0; i < 3; i++) {
-      fixture.run(ClientSpec.of("n", "app" + i, List.of()));
-    }
-    var source = new LayerSource(fixture.store.local(), "n", fixture.secrets);
-    source.budget.parsed(
-        new ParsedItem(
-            List.of(), null, new ConfigSize(0, EffectiveLimits.ANALYSIS_UNITS_MAX, 0, 0)));
-    var check = new BreakCheck(source, "n", List.of(new Preview.Edit("application.yaml", null)));
-    MusterException error = assertThrows(MusterException.class, () -> check.run(rollout -> true));
+  void aCheckThatCannotFinishDoesNotPassUnlessOnlyStoppedApplicationsAreLeft() {
+    // Each reference doubles the value, until it is as long as a configuration may be.
+    String doubling =
+        IntStream.range(1, 20)
+            .mapToObj(i -> "k%d: ${k%d}${k%d}\n".formatted(i, i - 1, i - 1))
+            .collect(Collectors.joining());
+    fixture.put("application.yaml", "k0: a\n" + doubling);
+    List<ClientSpec> clients =
+        IntStream.range(0, 400).mapToObj(i -> ClientSpec.of("n", "app" + i, List.of())).toList();
+    clients.forEach(client -> fixture.put(client.app() + ".yaml", "a: 1"));
+    var edit = new Preview.Edit("application.yaml", content("application.yaml", "k0: b\n" + doubling));
+
+    ChangeImpact onStopped = impactOf(edit, item -> item);
+    assertEquals(List.of(), onStopped.harms(Set.of(), false));
+    assertThrows(MusterException.class, () -> onStopped.harms(Set.of(), true));
+
+    fixture.run(clients.toArray(ClientSpec[]::new));
+    MusterException error =
+        assertThrows(
+            MusterException.class, () -> impactOf(edit, item -> item).harms(Set.of(), false));
     assertEquals(503, error.status());
     assertTrue(error.detail().contains("allow=break"), error::detail);
   }

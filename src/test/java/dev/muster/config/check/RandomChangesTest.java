@@ -38,12 +38,13 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
- * Makes random changes through each way in, and compares each verdict with what the running
- * processes then get from the code that serves them.
+ * Makes random changes through each way in, and compares each verdict with what the applications
+ * then get from the code that serves them.
  */
 class RandomChangesTest {
   private static final long SEED = Long.getLong("muster.seed", 1);
@@ -71,6 +72,17 @@ class RandomChangesTest {
           ClientSpec.of("n", "pay", List.of()).withLabels(new TreeMap<>(Map.of("zone", "eu"))),
           ClientSpec.of("n", "pay", List.of()).throughConfigServer());
 
+  /** Each way in which an application could read the items, whether or not it runs. */
+  private static final Set<ClientSpec> POSSIBLE =
+      Stream.of("cart", "pay", "db", "application")
+          .map(app -> ClientSpec.of("n", app, List.of()))
+          .flatMap(at -> Stream.of(at, at.withProfiles(List.of("prod"))))
+          .flatMap(at -> Stream.of(at, at.throughConfigServer()))
+          .flatMap(at ->
+              Stream.of("eu", "us", "none")
+                  .map(zone -> at.withLabels(new TreeMap<>(Map.of("zone", zone)))))
+          .collect(Collectors.toSet());
+
   /**
    * How many changes each verdict has had, and how many of the passed ones have broken a process.
    */
@@ -81,13 +93,13 @@ class RandomChangesTest {
   }
 
   @Test
-  void aChangeIsRefusedExactlyIfItBreaksARunningProcess() {
+  void aChangeIsRefusedIfItBreaksAProcessAndNeverInVain() {
     assertRefusedExactlyIfBreaking(FIRST_HISTORIES, FIRST_HISTORIES);
   }
 
   @Test
   @Tag("extended")
-  void aChangeIsRefusedExactlyIfItBreaksARunningProcessInAllHistories() {
+  void aChangeIsRefusedIfItBreaksAProcessAndNeverInVainInAllHistories() {
     assertRefusedExactlyIfBreaking(HISTORIES, 200);
   }
 
@@ -121,7 +133,7 @@ class RandomChangesTest {
       try (var fixture = new CheckFixture()) {
         var history = new History(fixture, seed, tally, onMiss);
         for (int i = 0; i < CHANGES; i++) {
-          history.step(Publication.ANONYMOUS.allowing(allowed));
+          history.step(Publication.ANONYMOUS.allowing(allowed).allowing(Set.of(Harm.DROP)));
         }
       }
     }
@@ -156,7 +168,7 @@ class RandomChangesTest {
       ErrorCode error = errorOf(change, publication);
       if (error == null) {
         tally.passed++;
-        Set<ClientSpec> broken = brokenSince(before);
+        Set<ClientSpec> broken = brokenSince(before, running);
         if (!broken.isEmpty()) {
           tally.missed++;
           onMiss.accept(seed, broken);
@@ -166,7 +178,7 @@ class RandomChangesTest {
         assertSame(before.tree().root(), fixture.store.local().tree().root(), "seed " + seed);
         if (random.nextInt(3) == 0) {
           assertNull(errorOf(change, publication.allowing(Set.of(Harm.BREAK))), "seed " + seed);
-          assertNotEquals(Set.of(), brokenSince(before), "Seed " + seed + " was refused in vain");
+          assertNotEquals(Set.of(), brokenSince(before, POSSIBLE), "Seed " + seed + " was refused in vain");
         }
       }
     }
@@ -257,8 +269,8 @@ class RandomChangesTest {
           .toString();
     }
 
-    private Set<ClientSpec> brokenSince(State before) {
-      return running.stream()
+    private Set<ClientSpec> brokenSince(State before, Set<ClientSpec> clients) {
+ return clients.stream()
           .filter(client -> !loads(fixture.store.local(), client) && loads(before, client))
           .collect(Collectors.toSet());
     }

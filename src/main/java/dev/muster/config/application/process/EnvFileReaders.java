@@ -53,8 +53,8 @@ public final class EnvFileReaders {
    * refuse a write, or anybody who may read an item could block its changes.
    */
   private static boolean isRequired(State state, String namespace, String item) {
-    return ProcessIndex.of(state, namespace).concernedBy(Set.of(item), Set.of()).stream()
-        .filter(process -> !process.isEnded() && process.identity().isRegistrar())
+    return ProcessIndex.of(state, namespace).running(Set.of(item), Set.of()).stream()
+        .filter(process -> process.identity().isRegistrar())
         .flatMap(ClientProcess::readings)
         .flatMap(reading -> Stream.ofNullable(reading.spec(namespace)))
         .anyMatch(client -> client.envFiles().contains(item));

@@ -186,6 +186,11 @@ public final class ProcessIndex {
     return select(this::ofClient, items, applications);
   }
 
+  /** Like {@link #concernedBy}, without the processes that have ended. */
+  public List<ClientProcess> running(Collection<String> items, Collection<String> applications) {
+    return concernedBy(items, applications).stream().filter(each -> !each.isEnded()).toList();
+  }
+
   /** Like {@link #concernedBy}, from another version of each client's processes. */
   List<ClientProcess> select(
       Function<String, List<ClientProcess>> ofClient,

@@ -7,6 +7,7 @@ import dev.muster.config.application.process.ProcessRecord.Kind;
 import dev.muster.store.core.Node;
 import dev.muster.store.core.Path;
 import dev.muster.store.core.State;
+import dev.muster.store.memory.Heap;
 import dev.muster.store.namespace.NamespaceNodes;
 import java.util.Collection;
 import java.util.HashSet;
@@ -307,6 +308,11 @@ public final class Processes {
             .collect(Collectors.toSet());
     String inName = InstanceJoin.applicationIn(client);
     return known.isEmpty() && !inName.isEmpty() ? Set.of(inName) : known;
+  }
+
+  /** Returns false if the quota for records is used up, so that processes run without one. */
+  public static boolean areAllRecorded(State state) {
+    return freeBytes(state, Math.min(state.settings().dataBudgetBytes(), Heap.DATA_BYTES)) > 0;
   }
 
   /** Returns what is left of the quota for process records. Without any, new ones are dropped. */

@@ -9,15 +9,10 @@ import dev.muster.config.application.process.Processes;
 import dev.muster.config.application.process.Reading;
 import dev.muster.config.change.Plan;
 import dev.muster.config.change.PlanReaders;
-import dev.muster.config.effective.layer.ClientSpec;
-import dev.muster.config.item.Configs;
-import dev.muster.config.item.Content;
+import dev.muster.config.check.Verdict;
 import dev.muster.config.rollout.AffectedApplications;
-import java.util.List;
 import java.util.Objects;
 import java.util.Set;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
  * Recognizes a change that only adds the first files of applications that do not run yet. A canary
@@ -49,21 +44,13 @@ final class FirstFiles {
   }
 
   private static boolean mayReachProcess(Plan plan, Set<String> applications) {
-    List<ClientProcess> running =
-        ProcessIndex.of(plan.state(), plan.namespace()).all().stream()
-            .filter(process -> !process.isEnded())
-            .toList();
-    if (running.stream().anyMatch(process -> mayRead(process, applications))) {
+    if (ProcessIndex.of(plan.state(), plan.namespace()).all().stream()
+        .anyMatch(process -> !process.isEnded() && mayRead(process, applications))) {
       return true;
     }
-    // The index cannot see which items a secret includes.
-    Set<ClientSpec> withSecrets =
-        running.stream()
-            .filter(process -> readsSecret(plan, process))
-            .flatMap(ClientProcess::readings)
-            .flatMap(reading -> Stream.ofNullable(reading.spec(plan.namespace())))
-            .collect(Collectors.toSet());
-    return PlanReaders.isReadByAny(plan, withSecrets);
+    // The applications' index cannot see which items a secret includes.
+    Verdict running = plan.impact().onRunning();
+    return running.isUsed() || !running.isComplete();
   }
 
   /** A process that reads single items or lists a folder may be waiting for any new item. */
@@ -74,10 +61,4 @@ final class FirstFiles {
         || !process.readings().allMatch(Reading::isEffective);
   }
 
-  private static boolean readsSecret(Plan plan, ClientProcess process) {
-    return process
-        .items()
-        .map(item -> Configs.find(plan.state(), plan.namespace(), item))
-        .anyMatch(node -> node != null && Content.of(node).isEncrypted());
   }
-}

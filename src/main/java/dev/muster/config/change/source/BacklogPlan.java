@@ -25,7 +25,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
-import java.util.stream.StreamSupport;
 import org.jspecify.annotations.Nullable;
 
 /** The plan of all items of a {@link Backlog} in one state. Use it on one worker thread. */
@@ -123,7 +122,8 @@ final class BacklogPlan implements ChangeGroups.Facts {
   }
 
   private void check(Set<String> items) {
-    Plan plan = part(items);
+    // A revert is checked as the rollback that it is published as.
+    Plan plan = rollback(items).orElseGet(() -> part(items));
     source.check(plan);
     for (String item : items) {
       if (source.unavailable().contains(item) && !plan.changedSteps().isEmpty()) {
@@ -155,14 +155,13 @@ final class BacklogPlan implements ChangeGroups.Facts {
     }
     ChangeAnalysis alone = analyze(items);
     ChangeAnalysis together = analyze(both);
-    return StreamSupport.stream(alone.candidates().spliterator(), false)
+    return alone.candidates().stream()
         .flatMap(application -> application.clients().stream())
         .anyMatch(client -> !unresolved(together, client).containsAll(unresolved(alone, client)));
   }
 
   private ChangeAnalysis analyze(Set<String> items) {
-    var edits = part(items).changedSteps().stream().map(PlanReaders::edit).toList();
-    return ChangeAnalysis.of(whole.state(), whole.namespace(), edits);
+    return part(items).impact().applications();
   }
 
   /** Returns the changed keys whose new values keep a placeholder. */

@@ -110,6 +110,31 @@ public final class PartialConfig {
     return found;
   }
 
+  /**
+   * Returns whether a value that comes from one of some items is different, or absent, in a later
+   * configuration. A value that differs only because of what it refers to does not count.
+   */
+  public boolean losesValueOf(Set<String> items, PartialConfig later) {
+    for (String key : keysThatMayDiffer(later)) {
+      Definition own = definition(key);
+      Definition next = later.definition(key);
+      // A list also decides that the further elements of a lower layer's list do not exist.
+      Definition decisive =
+          own != null
+              ? own
+              : family(root(key)).getOrDefault(root(key) + "[0]", definition(root(key)));
+      boolean hasSameText =
+          own != null && next != null && own.property().value().equals(next.property().value());
+      if (decisive != null
+          && items.contains(decisive.layer().item())
+          && !hasSameText
+          && !Objects.equals(value(key), later.value(key))) {
+        return true;
+      }
+    }
+    return false;
+  }
+
   /** Pairs the layers by position, from the highest down, and returns the keys that differ. */
   private static Set<String> editedKeys(List<Layer> first, List<Layer> second) {
     int shared = 0;

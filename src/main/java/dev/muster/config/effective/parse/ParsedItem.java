@@ -12,6 +12,7 @@ import dev.muster.format.parse.EnvFile;
 import dev.muster.format.parse.PropertyView;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BiConsumer;
@@ -100,6 +101,15 @@ public record ParsedItem(
         .anyMatch(section ->
             !section.includes().isEmpty()
                 || !ListProperty.keys(section.properties(), Section.SPRING_IMPORT).isEmpty());
+  }
+
+  /** Returns the properties of the sections that have a {@linkplain Section#condition condition}. */
+  public Map<String, Property> propertiesUnder(String condition) {
+    Map<String, Property> properties = new HashMap<>();
+    sections.stream()
+        .filter(section -> section.condition().equals(condition))
+        .forEach(section -> properties.putAll(section.properties()));
+    return properties;
   }
 
   /** Visits the properties of all sections with their effective keys. */

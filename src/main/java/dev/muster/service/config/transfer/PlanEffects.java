@@ -5,12 +5,10 @@ import static dev.muster.service.config.PublishWarnings.concat;
 import dev.muster.access.permission.Verb;
 import dev.muster.config.application.ChangeAnalysis;
 import dev.muster.config.change.Plan;
-import dev.muster.config.change.PlanReaders;
 import dev.muster.config.change.request.Submission;
 import dev.muster.config.effective.Preview;
 import dev.muster.service.Call;
 import dev.muster.service.config.AnalysisPermits;
-import dev.muster.service.config.LossWarnings;
 import dev.muster.service.config.PublishWarnings;
 import dev.muster.service.config.SecretEnvFiles;
 import dev.muster.service.config.SourceWarnings;
@@ -62,8 +60,7 @@ public class PlanEffects {
     if (!NamespaceNodes.exists(state, namespace)) {
       return Effects.NONE; // A restore creates it.
     }
-    List<Preview.Edit> edits =
-        plan.pinnedChanges().steps().stream().map(PlanReaders::edit).toList();
+    List<Preview.Edit> edits = plan.impact().edits();
     boolean isOwnEdit = !edits.isEmpty() && !plan.changeSet().origin().kind().isSource();
     List<String> ofItems =
         concat(
@@ -73,13 +70,10 @@ public class PlanEffects {
       return new Effects(ofItems, edits.isEmpty() ? Impact.NONE : new Impact(List.of(), true));
     }
     return AnalysisPermits.run(() -> {
-      ChangeAnalysis analysis = ChangeAnalysis.of(state, namespace, edits);
-      var revealed = envFiles.reveal(call, state, namespace, edits);
+      ChangeAnalysis analysis = plan.impact().applications();
+      var revealed = envFiles.reveal(call, plan);
       return new Effects(
-          concat(
-              LossWarnings.of(call, state, namespace, edits, revealed),
-              depth == Depth.ALL ? warnings.failures(call, analysis) : List.of(),
-              ofItems),
+          concat(warnings.ofReaders(call, plan, depth == Depth.ALL), ofItems),
           new ImpactSearch(
                   state, namespace, analysis, revealed, at -> call.isAllowed(Verb.READ, at))
               .run());

@@ -10,11 +10,15 @@ import dev.muster.config.application.RevealedEnvFiles;
 import dev.muster.config.application.process.ProcessRecord.Identity;
 import dev.muster.config.application.process.ProcessRecord.Kind;
 import dev.muster.config.change.DirectChanges;
+import dev.muster.config.check.ChangeImpact;
+import dev.muster.config.check.LostKeys;
 import dev.muster.config.effective.Preview;
 import dev.muster.config.effective.layer.ClientSpec;
 import dev.muster.config.harm.Harm;
 import dev.muster.config.item.Content;
 import dev.muster.config.item.Publication;
+import dev.muster.config.secret.MasterKeys;
+import dev.muster.config.secret.Secrets;
 import dev.muster.error.ErrorCode;
 import dev.muster.store.core.Bytes;
 import java.util.List;
@@ -47,6 +51,11 @@ class EnvFileReadersTest extends ProcessFixture {
 
   private static List<Preview.Edit> edit(String text) {
     return List.of(new Preview.Edit(ITEM, new Content(Content.TYPE_DEFAULT, Bytes.utf8(text))));
+  }
+
+  private ChangeImpact impactOf(String text) {
+    var secrets = new Secrets(MasterKeys.NONE);
+    return new ChangeImpact(store.local(), "n", edit(text), secrets, ChangeImpact.Terms.PLAIN);
   }
 
   private ChangeAnalysis analyze(String text) {
@@ -90,9 +99,15 @@ class EnvFileReadersTest extends ProcessFixture {
 
     assertTrue(processes().all().get(0).isEnded());
 
-    assertEquals(1, analyze(BROKEN).failures(ChangeAnalysis.SecretReader.NONE).size());
+    assertEquals(1, impactOf(BROKEN).onStopped().failures().size());
     assertEquals(List.of(), analyze(BROKEN).regressions());
     assertInstanceOf(WriteResult.Written.class, write(BROKEN));
+  }
+
+  @Test
+  void aFileOfCommentsIsEmpty() {
+    startProcess(true);
+    assertHarmful(write("# A=1B=2"));
   }
 
   @Test
@@ -108,7 +123,7 @@ class EnvFileReadersTest extends ProcessFixture {
         analyze(next).compare(CART).effect().keys());
     assertEquals(
         List.of(List.of("C")),
-        LostKeys.of(store.local(), "n", edit(next), RevealedEnvFiles.NONE).found().stream()
+        LostKeys.of(impactOf(next), RevealedEnvFiles.NONE).found().stream()
             .map(LostKeys.Loss::keys)
             .toList());
   }

@@ -1,12 +1,14 @@
-package dev.muster.config.application.process;
+package dev.muster.config.check;
 
 import dev.muster.config.application.Outline;
 import dev.muster.config.application.RevealedEnvFiles;
+import dev.muster.config.application.process.EnvFileReaders;
 import dev.muster.config.effective.Preview;
 import dev.muster.config.effective.layer.ConfigSize;
 import dev.muster.config.effective.parse.ParsedItem;
 import dev.muster.config.effective.parse.ParsedItemCache;
 import dev.muster.config.effective.parse.Section;
+import dev.muster.config.item.Configs;
 import dev.muster.config.item.Content;
 import dev.muster.format.Property;
 import dev.muster.format.Property.ValueKind;
@@ -32,12 +34,19 @@ record Shrinkage(
   private static final Shrinkage OPAQUE = new Shrinkage(List.of(), List.of(), Map.of(), true);
   private static final ParsedItem NO_KEYS = new ParsedItem(List.of(), null, ConfigSize.NONE);
 
-  /**
-   * Returns null if no reader can lose anything.
-   *
-   * @param node null for a new item, whose empty values may override those of other layers
-   */
-  static @Nullable Shrinkage of(@Nullable Node node, Preview.Edit edit) {
+  /** Returns null if no reader can lose anything. */
+  static @Nullable Shrinkage of(ChangeImpact impact, Preview.Edit edit, RevealedEnvFiles revealed) {
+    Node node = Configs.find(impact.state, impact.namespace, edit.item());
+    Shrinkage found = of(node, edit);
+    return found == null
+            && node != null
+            && EnvFileReaders.isEnvFile(impact.state, impact.namespace, edit.item())
+        ? ofEnvFile(node, edit, revealed)
+        : found;
+  }
+
+  /** The node is null for a new item, whose empty values may override those of other layers. */
+  private static @Nullable Shrinkage of(@Nullable Node node, Preview.Edit edit) {
     String item = edit.item();
     Content next = edit.content();
     boolean isCleared = next == null || next.data().isEmpty();
@@ -57,7 +66,7 @@ record Shrinkage(
    * Compares two versions of a {@code .env} file. Returns null after a syntax error, or for a
    * secret that has not been revealed.
    */
-  static @Nullable Shrinkage ofEnvFile(Node node, Preview.Edit edit, RevealedEnvFiles revealed) {
+  private static @Nullable Shrinkage ofEnvFile(Node node, Preview.Edit edit, RevealedEnvFiles revealed) {
     ParsedItem before = revealed.before().get(edit.item());
     ParsedItem after = revealed.after().get(edit.item());
     if (before == null || after == null) {
@@ -78,7 +87,7 @@ record Shrinkage(
     Map<String, String> conditions = new HashMap<>();
     for (Section section : after.sections()) {
       String condition = section.condition();
-      Map<String, Property> earlier = propertiesUnder(condition, before);
+      Map<String, Property> earlier = before.propertiesUnder(condition);
       section
           .properties()
           .forEach((key, property) -> {
@@ -114,21 +123,13 @@ record Shrinkage(
   }
 
   private static boolean addsEmptyValue(ParsedItem before, Section after) {
-    Map<String, Property> earlier = propertiesUnder(after.condition(), before);
+    Map<String, Property> earlier = before.propertiesUnder(after.condition());
     return after.properties().entrySet().stream()
         .anyMatch(entry -> turnsEmpty(earlier.get(entry.getKey()), entry.getValue()));
   }
 
   private static boolean turnsEmpty(@Nullable Property before, Property after) {
     return after.value().isEmpty() && (before == null || !before.value().isEmpty());
-  }
-
-  private static Map<String, Property> propertiesUnder(String condition, ParsedItem item) {
-    Map<String, Property> properties = new HashMap<>();
-    item.sections().stream()
-        .filter(section -> section.condition().equals(condition))
-        .forEach(section -> properties.putAll(section.properties()));
-    return properties;
   }
 
   private static boolean hasKeys(String item, Content content) {

@@ -1,0 +1,211 @@
+package dev.muster.config.check;
+
+import dev.muster.config.application.ChangeAnalysis;
+import dev.muster.config.application.ChangeAnalysis.Candidate;
+import dev.muster.config.application.ObservedRead;
+import dev.muster.config.application.process.ClientProcess;
+import dev.muster.config.application.process.ProcessIndex;
+import dev.muster.config.application.process.Processes;
+import dev.muster.config.check.Verdict.Failure;
+import dev.muster.config.effective.Preview;
+import dev.muster.config.effective.layer.ClientSpec;
+import dev.muster.config.harm.HarmFinding;
+import dev.muster.config.item.Configs;
+import dev.muster.config.rollout.Rollout;
+import dev.muster.config.secret.SecretException;
+import dev.muster.error.ErrorCode;
+import dev.muster.error.MusterException;
+import dev.muster.store.core.Node;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Finds the harms {@code break} and {@code drop}: loads each configuration that a change concerns,
+ * before and after the change. Single-use.
+ */
+final class ReaderCheck {
+  /** What a configuration may expect of a change. */
+  private enum Claim {
+    /** Nothing: its application is new, or has no files of its own after the change. */
+    NONE,
+    /** It still loads. */
+    LOADS,
+    /** It still loads, and loses no file, because it is known to be read. */
+    FILES
+  }
+
+  private final ChangeImpact impact;
+  private final ChangeImpact.Terms terms;
+  private final Set<String> edited;
+  private final LayerSource before;
+  private @Nullable LayerSource after;
+  private final Breakages breakages;
+  private final Drops drops;
+  private final Map<String, Failure> failures = new LinkedHashMap<>();
+  private boolean isUsed;
+
+  ReaderCheck(ChangeImpact impact, ChangeImpact.Terms terms) {
+    this.impact = impact;
+    this.terms = terms;
+    this.edited = impact.edits.stream().map(Preview.Edit::item).collect(Collectors.toSet());
+    this.before = impact.source();
+    this.breakages = new Breakages(edited);
+    this.drops = new Drops(terms.dropped());
+  }
+
+  /** Checks the running configurations with and without canaries, and their processes' rights. */
+  Verdict ofRunning() {
+    RunningReads reads = impact.reads();
+    if (reads == null) {
+      return verdict(List.of(), false);
+    }
+    Set<ClientSpec> requests = impact.requestsOf(edited);
+    List<ClientProcess> directReaders = readersOfNewSecrets();
+    drops.addFolders(impact);
+    if (requests.isEmpty() && directReaders.isEmpty()) {
+      return verdict(List.of(), true);
+    }
+    if (!impact.preview().isApplied()) {
+      throw impact.incomplete("Its result could not be computed.");
+    }
+    Set<String> canaries = terms.canaries().get();
+    for (ClientSpec request : requests) {
+      if (check(request, rollout -> false, Claim.FILES) && !canaries.isEmpty()) {
+        check(request, rollout -> canaries.contains(rollout.item()), Claim.FILES);
+      }
+    }
+    Stream<ClientProcess> concerned =
+        Stream.concat(requests.stream().flatMap(reads::processesOf), directReaders.stream());
+    return verdict(new Lockouts(impact, before, after()).find(concerned), true);
+  }
+
+  /** A process that reads single items keeps its access, unless one of them becomes a secret. */
+  private List<ClientProcess> readersOfNewSecrets() {
+    List<String> secrets =
+        impact.edits.stream().filter(Preview.Edit::writesSecret).map(Preview.Edit::item).toList();
+    return ProcessIndex.of(impact.state, impact.namespace).running(secrets, Set.of());
+  }
+
+  /** Checks each profile and variant of the known applications, unless a process runs it. */
+  Verdict ofStopped() {
+    // After an edit that could not be applied, its item would look missing.
+    if (!impact.preview().isApplied()) {
+      return verdict(List.of(), false);
+    }
+    ChangeAnalysis analysis = impact.applications();
+    Set<ClientSpec> checked = impact.requestsOf(edited);
+    List<Candidate> candidates = analysis.candidates();
+    if (candidates.isEmpty() && !impact.isInert()) {
+      candidates = analysis.mayReadThroughSecrets(this::includesItems);
+    }
+    for (Candidate candidate : candidates) {
+      boolean isProtected =
+          analysis.keepsOwnFiles(candidate) || !Processes.areAllRecorded(impact.state);
+      Set<ClientSpec> remembered = rememberedReads(candidate);
+      for (ClientSpec client : candidate.configurations()) {
+        if (checked.add(client)) {
+          Claim claim = remembered.contains(client) ? Claim.FILES : Claim.LOADS;
+          check(client, rollout -> false, isProtected ? claim : Claim.NONE);
+        }
+      }
+    }
+    return verdict(List.of(), analysis.hasCheckedCandidates());
+  }
+
+  private boolean includesItems(ClientSpec client, String item) {
+    Node node = Configs.find(before.state, impact.namespace, item);
+    try {
+      return node != null
+          && before.isSecret(item, node)
+          && before.read(client, item, node).namesOtherItems();
+    } catch (SecretException unreadable) {
+      return false; // The search would end at this secret, before any changed item.
+    }
+  }
+
+  /**
+   * Returns the configurations that an application has recently read. Their labels are not
+   * remembered, so each variant counts unless running processes show which ones are in use.
+   */
+  private Set<ClientSpec> rememberedReads(Candidate candidate) {
+    if (terms.dropped().isEmpty()) {
+      return Set.of();
+    }
+    String name = candidate.application().name();
+    boolean isRunning =
+        !ProcessIndex.of(impact.state, impact.namespace).running(Set.of(), Set.of(name)).isEmpty();
+    Set<ClientSpec> reads = new HashSet<>();
+    for (Node node : ObservedRead.nodesOf(impact.state, impact.namespace, name)) {
+      if (ObservedRead.decode(impact.namespace, node)
+          instanceof ObservedRead.Effective(ClientSpec client)) {
+        reads.add(client);
+        if (!isRunning) {
+          candidate.labelSets().forEach(labels -> reads.add(client.withLabels(labels)));
+        }
+      }
+    }
+    return reads;
+  }
+
+  /** Notes what a configuration suffers. Returns whether it was seen to load after the change. */
+  private boolean check(ClientSpec client, Predicate<Rollout> canaries, Claim claim) {
+    if (!before.budget.trySearch()) {
+      return false;
+    }
+    var changed = new Load(after(), client, canaries);
+    MusterException error = changed.failure();
+    isUsed |= error instanceof SecretException || !Collections.disjoint(changed.items, edited);
+    if (error == null) {
+      if (claim == Claim.FILES && !terms.dropped().isEmpty()) {
+        drops.add(client, new Load(before, client, canaries), changed);
+      }
+      return true;
+    }
+    var current = new Load(before, client, canaries);
+    Set<String> items = new HashSet<>(changed.items);
+    items.addAll(current.items);
+    var failure = new Failure(client, error, items, changed.quotableSecrets(error));
+    if (claim != Claim.NONE && isHarm(failure) && current.failure() == null) {
+      breakages.add(failure);
+    } else if (!Collections.disjoint(items, edited)) {
+      failures.putIfAbsent(error.detail(), failure);
+    }
+    return false;
+  }
+
+  private boolean isHarm(Failure failure) {
+    MusterException error = failure.error();
+    // A label that one of the client's repositories no longer has is meant to get a 404.
+    if (error.code() == ErrorCode.NOT_FOUND) {
+      return false;
+    }
+    // Only a reader makes an item an env file, so only a running one can insist on that syntax.
+    return error.code() != ErrorCode.UNREADABLE_LAYER
+        || !(error.member("item") instanceof String item
+            && failure.client().envFiles().contains(item))
+        || impact.requestsOf(Set.of(item)).contains(failure.client());
+  }
+
+  private LayerSource after() {
+    if (after == null) {
+      after = before.after(impact.preview());
+    }
+    return after;
+  }
+
+  private Verdict verdict(List<HarmFinding> lockouts, boolean hasFoundAll) {
+    return new Verdict(
+        Stream.of(breakages.findings(), lockouts, drops.findings()).flatMap(List::stream).toList(),
+        List.copyOf(failures.values()),
+        isUsed,
+        hasFoundAll && !before.budget.hasRefused());
+  }
+}
