@@ -15,6 +15,7 @@ import dev.muster.error.MusterException;
 import dev.muster.store.core.Node;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -34,6 +35,7 @@ final class Load implements Viewer {
   private final List<String> requestedProfiles;
   private boolean computesNames;
   private @Nullable Layers layers;
+  private @Nullable PartialConfig config;
   private @Nullable MusterException error;
 
   /** Searches for the layers, with the content of the selected canaries. */
@@ -60,7 +62,20 @@ final class Load implements Viewer {
 
   /** Resolves the references, and returns why the configuration fails, or null. */
   @Nullable MusterException failure() {
-    return layers == null ? error : source.budget.check(new PartialConfig(layers));
+    return layers == null ? error : source.budget.check(config());
+  }
+
+  /** Returns the values of a configuration that has no {@link #failure}. */
+  PartialConfig config() {
+    if (config == null) {
+      config = new PartialConfig(Objects.requireNonNull(layers));
+    }
+    return config;
+  }
+
+  /** Returns a new set of the items that are layers. */
+  Set<String> layerItems() {
+    return new HashSet<>(layers == null ? Set.of() : layers.revisions().keySet());
   }
 
   /** Returns the names of the files that can change the result, each for all of its forms. */
@@ -77,11 +92,11 @@ final class Load implements Viewer {
     return computesNames;
   }
 
-  /** Returns whether a failure's message may quote a secret. */
-  boolean mayQuoteSecret(MusterException failure) {
-    return failure.member("item") instanceof String item
-        ? secrets.contains(item)
-        : !secrets.isEmpty();
+  /** Returns the secrets that a failure's message may quote. */
+  Set<String> quotableSecrets(MusterException failure) {
+    return failure.member("item") instanceof String item && !secrets.contains(item)
+        ? Set.of()
+        : secrets;
   }
 
   @Override

@@ -3,11 +3,10 @@ package dev.muster.config.check;
 import dev.muster.config.application.process.ClientProcess;
 import dev.muster.config.application.process.ProcessIndex;
 import dev.muster.config.application.process.Reading;
+import dev.muster.config.application.process.SyncedFolder;
 import dev.muster.config.effective.Preview;
 import dev.muster.config.effective.layer.ClientSpec;
 import dev.muster.config.effective.search.Footprint;
-import dev.muster.config.secret.Secrets;
-import dev.muster.store.core.State;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -15,22 +14,22 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
  * Finds the edited items that each running process depends on, before or after a change. If those
  * are published together, the process gets all of the change or none, whenever the others are.
  */
 public final class ProcessFiles {
-  private final String namespace;
+  private final ChangeImpact change;
   private final List<LayerSource> sources;
   private final Map<String, List<String>> editedByStem = new HashMap<>();
   private final Map<ClientSpec, Set<String>> byRequest = new HashMap<>();
 
-  private ProcessFiles(LayerSource before, String namespace, List<Preview.Edit> edits) {
-    this.namespace = namespace;
-    this.sources = Stream.concat(Stream.of(before), Stream.ofNullable(before.after(edits))).toList();
-    for (Preview.Edit edit : edits) {
+  private ProcessFiles(ChangeImpact change) {
+    this.change = change;
+    LayerSource before = change.source();
+    this.sources = List.of(before, before.after(change.preview()));
+    for (Preview.Edit edit : change.edits) {
       for (String stem : Footprint.stemsOf(edit.item(), Footprint.FORM_SEPARATORS)) {
         editedByStem.computeIfAbsent(stem, first -> new ArrayList<>()).add(edit.item());
       }
@@ -38,24 +37,33 @@ public final class ProcessFiles {
   }
 
   /** Returns the distinct sets of items. It loads every running configuration, on a worker. */
-  public static Set<Set<String>> of(
-      State state, String namespace, List<Preview.Edit> edits, Secrets secrets) {
+  public static Set<Set<String>> of(ChangeImpact change) {
     List<ClientProcess> running =
-        ProcessIndex.of(state, namespace).all().stream().filter(each -> !each.isEnded()).toList();
-    if (running.isEmpty()) {
-      return Set.of();
-    }
-    var files = new ProcessFiles(new LayerSource(state, namespace, secrets), namespace, edits);
-    return running.stream()
-        .map(process -> process.readings().flatMap(files::of).collect(Collectors.toSet()))
-        .collect(Collectors.toSet());
+        ProcessIndex.of(change.state, change.namespace).all().stream()
+            .filter(process -> !process.isEnded())
+            .toList();
+    return running.isEmpty()
+        ? Set.of()
+        : running.stream().map(new ProcessFiles(change)::readBy).collect(Collectors.toSet());
   }
 
-  private Stream<String> of(Reading reading) {
-    ClientSpec request = reading.spec(namespace);
-    return request == null
-        ? reading.revisions().keySet().stream()
-        : byRequest.computeIfAbsent(request, this::search).stream();
+  private Set<String> readBy(ClientProcess process) {
+    Set<String> items = new HashSet<>();
+    for (Reading reading : process.readings().toList()) {
+      ClientSpec request = reading.spec(change.namespace);
+      items.addAll(
+          request == null
+              ? reading.revisions().keySet()
+              : byRequest.computeIfAbsent(request, this::search));
+    }
+    String folder = SyncedFolder.of(process);
+    if (folder != null) {
+      change.edits.stream()
+          .map(Preview.Edit::item)
+          .filter(item -> item.startsWith(folder))
+          .forEach(items::add);
+    }
+    return items;
   }
 
   /** Returns the edited items that a configuration looks for, with or without canaries. */

@@ -3,7 +3,7 @@ package dev.muster.config.change.request;
 import dev.muster.config.change.Partition;
 import dev.muster.config.change.Plan;
 import dev.muster.config.change.Plan.Step;
-import dev.muster.config.change.PlanReaders;
+import dev.muster.config.check.ProcessFiles;
 import dev.muster.config.effective.layer.EffectiveLimits;
 import dev.muster.config.effective.parse.Include;
 import dev.muster.config.effective.parse.ParsedItemCache;
@@ -52,7 +52,7 @@ final class StepGroups {
   static List<List<Step>> unordered(Plan plan) {
     Map<String, Collection<String>> readers = new HashMap<>();
     int number = 0;
-    for (Set<String> items : PlanReaders.byProcess(plan)) {
+    for (Set<String> items : ProcessFiles.of(plan.impact())) {
       String reader = Integer.toString(number++);
       items.forEach(item -> readers.computeIfAbsent(item, first -> new ArrayList<>()).add(reader));
     }
@@ -84,7 +84,7 @@ final class StepGroups {
   }
 
   private static Stream<String> includes(String item, Content content) {
-    return content.isEncrypted()
+    return content.isEncrypted() || !content.contains("include")
         ? Stream.empty()
         : ParsedItemCache.SHARED.parse(item, content).sections().stream()
             .flatMap(section -> section.includes().stream())

@@ -7,6 +7,10 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.muster.config.application.process.ProcessRecord.Identity;
+import dev.muster.config.application.process.ProcessRecord.Kind;
+import dev.muster.config.application.process.ProcessRecorder;
+import dev.muster.config.application.process.Reading;
 import dev.muster.config.application.process.RunningProcesses;
 import dev.muster.config.effective.layer.ClientSpec;
 import dev.muster.config.history.Filling;
@@ -106,6 +110,31 @@ class BatchTest extends PipelineFixture {
     var files = large("m", Map.of("application.yaml", "a: 2", "cart.yaml", "b: 2", "web.yaml", "c: 2"));
 
     assertTogether(mirror(files), "application.yaml", "cart.yaml", "web.yaml");
+  }
+
+  @Test
+  void aSyncedFolderAndTheSingleItemsOfAClientAreNotSplit() {
+    mirror(Map.of("a.txt", "1", "z.txt", "1", "m15/old.txt", "1"));
+    var host = new TreeMap<>(Map.of("muster.folder", "m15/"));
+    try (var recorder = new ProcessRecorder(store)) {
+      var client = new Identity("client", "", "127.0.0.1", "rest", Kind.OWN);
+      recorder.record("n", client, Reading.ofItem("a.txt", 1), true);
+      recorder.record("n", client, Reading.ofItem("z.txt", 1), true);
+      recorder.record(
+          "n",
+          new Identity("host", "", "127.0.0.1", "rest", Kind.OWN, host, true, null),
+          Reading.ofItem("m15/old.txt", 1),
+          true);
+      recorder.flush().join();
+    }
+    Map<String, String> files = new TreeMap<>(Map.of("a.txt", "2", "z.txt", "2"));
+    files.putAll(large("m15/", Map.of()));
+
+    assertEquals(List.of(ErrorCode.LIMIT_EXCEEDED), codes(prepare(files, DIRECT).blockers()));
+
+    Map<String, Long> published =
+        mirror(large("m", Map.of("a.txt", "2", "z.txt", "2", "m15/old.txt", "1")));
+    assertTogether(published, "a.txt", "z.txt");
   }
 
   @Test
