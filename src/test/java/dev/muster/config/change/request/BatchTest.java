@@ -7,10 +7,6 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.muster.config.application.process.ProcessRecord.Identity;
-import dev.muster.config.application.process.ProcessRecord.Kind;
-import dev.muster.config.application.process.ProcessRecorder;
-import dev.muster.config.application.process.Reading;
 import dev.muster.config.application.process.RunningProcesses;
 import dev.muster.config.effective.layer.ClientSpec;
 import dev.muster.config.history.Filling;
@@ -115,18 +111,8 @@ class BatchTest extends PipelineFixture {
   @Test
   void aSyncedFolderAndTheSingleItemsOfAClientAreNotSplit() {
     mirror(Map.of("a.txt", "1", "z.txt", "1", "m15/old.txt", "1"));
-    var host = new TreeMap<>(Map.of("muster.folder", "m15/"));
-    try (var recorder = new ProcessRecorder(store)) {
-      var client = new Identity("client", "", "127.0.0.1", "rest", Kind.OWN);
-      recorder.record("n", client, Reading.ofItem("a.txt", 1), true);
-      recorder.record("n", client, Reading.ofItem("z.txt", 1), true);
-      recorder.record(
-          "n",
-          new Identity("host", "", "127.0.0.1", "rest", Kind.OWN, host, true, null),
-          Reading.ofItem("m15/old.txt", 1),
-          true);
-      recorder.flush().join();
-    }
+    RunningProcesses.readItems(store, "n", "client", Map.of(), "a.txt", "z.txt");
+    RunningProcesses.readItems(store, "n", "host", Map.of("muster.folder", "m15/"), "m15/old.txt");
     Map<String, String> files = new TreeMap<>(Map.of("a.txt", "2", "z.txt", "2"));
     files.putAll(large("m15/", Map.of()));
 
