@@ -211,7 +211,7 @@ test("a deleted item is restored", async () => {
   browser.expectNoErrors();
 });
 
-test("a renamed folder and item keep their metadata, and lead to both histories", async () => {
+test("a renamed folder and item keep their metadata and their history", async () => {
   await populate("moving");
   const browser = await env.openWindow();
   const { page } = browser;
@@ -238,10 +238,13 @@ test("a renamed folder and item keep their metadata, and lead to both histories"
   await confirm.click();
   await page.waitForURL("**/configs/pay/limits.json");
   await page.getByRole("tab", { name: "History" }).click();
-  for (const name of ["pay/eu/limits.json", "checkout/eu/limits.json", "pay/eu/limits.json"]) {
-    await page.getByRole("link", { name, exact: true }).click();
-    await page.getByRole("heading", { level: 1, name }).waitFor();
-  }
+  const releases = page.getByRole("list", { name: "Releases" });
+  await releases.getByRole("button", { name: /^1 .* as checkout\/eu\/limits.json/ }).click();
+  await page.getByRole("button", { name: "Roll back to release 1" }).waitFor();
+
+  await browser.go("/ns/moving/configs/pay/eu/limits.json");
+  await page.getByRole("link", { name: "pay/limits.json", exact: true }).click();
+  await page.getByRole("heading", { level: 1, name: "pay/limits.json" }).waitFor();
 });
 
 test("a folder is deleted and restored as one change", async () => {

@@ -7313,6 +7313,8 @@ export interface components {
             contentType: string;
             /** @description The item's description in this release; empty if it had none */
             description: string;
+            /** @description The name that the item had in this release; absent if it is the requested one */
+            formerName?: string;
             /** @description The item's labels in this release, by name */
             labels: {
                 [key: string]: string;
@@ -7331,7 +7333,7 @@ export interface components {
              * @description The release's number in the item's history, starting at 1
              */
             release: number;
-            /** @description The item's previous name, which has the earlier releases; absent unless a rename created this release */
+            /** @description The item's previous name; absent unless a rename created this release */
             renamedFrom?: string;
             /** @description The item's next name, which has the later releases; absent unless this release is the deletion of a rename */
             renamedTo?: string;

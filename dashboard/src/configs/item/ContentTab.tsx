@@ -74,7 +74,7 @@ function MissingItem({ id, releases }: { id: ItemId; releases: readonly Release[
   const [, setNew] = useUrlState("new");
   const [restoring, setRestoring] = useState(false);
   const deletion = releases[0];
-  const restorable = releases.find(hasContent);
+  const restorable = deletion?.renamedTo === undefined ? releases.find(hasContent) : undefined;
   const canPublish = useCanPublish(id);
   const create = canPublish && (
     <Button variant={restorable ? "secondary" : "primary"} onClick={() => setNew("true")}>
@@ -102,7 +102,8 @@ function MissingItem({ id, releases }: { id: ItemId; releases: readonly Release[
       <EmptyStateBody>
         <RenameNote namespace={id.namespace} release={deletion} />
         {deletion.message !== "" && <p>“{deletion.message}”</p>}
-        Its history is available until the retention period ends.
+        {deletion.renamedTo === undefined &&
+          "Its history is available until the retention period ends."}
       </EmptyStateBody>
       <EmptyStateFooter>
         <EmptyStateActions>

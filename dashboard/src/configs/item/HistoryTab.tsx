@@ -23,6 +23,8 @@ export function HistoryTab({ id, releases }: { id: ItemId; releases: readonly Re
   const from = releases.find(({ release }) => String(release) === fromName) ?? before;
   // While the current release is selected, the rollback target is the one it is compared with.
   const rollbackTarget = to === newest ? from : to;
+  // A renamed item is rolled back under its new name.
+  const canRollBack = canPublish && newest.renamedTo === undefined;
 
   return (
     <div className="item-history">
@@ -43,15 +45,13 @@ export function HistoryTab({ id, releases }: { id: ItemId; releases: readonly Re
         ))}
       </ol>
       <div className="item-stack">
-        {releases.map((release) => (
-          <RenameNote key={release.release} namespace={id.namespace} release={release} />
-        ))}
+        <RenameNote namespace={id.namespace} release={newest} />
         <div className="item-bar">
           <ReleaseSelect label="From" releases={releases} selected={from} onChoose={setFrom} />
           <span aria-hidden>→</span>
           <ReleaseSelect label="To" releases={releases} selected={to} onChoose={setTo} />
           <span className="muster-spacer" />
-          {canPublish && hasContent(rollbackTarget) && rollbackTarget !== newest && (
+          {canRollBack && hasContent(rollbackTarget) && rollbackTarget !== newest && (
             <Button variant="secondary" onClick={() => setTarget(rollbackTarget)}>
               {hasContent(newest) ? "Roll back to" : "Restore"} release {rollbackTarget.release}
             </Button>
@@ -81,6 +81,7 @@ function ReleaseEntry({ release, isNewest }: { release: Release; isNewest: boole
       <span className="muster-subtle">
         <RelativeTime at={release.at} />
         {release.author !== "" && <> · {release.author}</>}
+        {release.formerName !== undefined && <> · as {release.formerName}</>}
       </span>
       {release.message !== "" && <span className="item-message">{release.message}</span>}
     </>

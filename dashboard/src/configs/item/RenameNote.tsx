@@ -2,16 +2,15 @@ import { Link } from "react-router";
 import { itemAddress } from "../../ui/addresses";
 import type { Release } from "./api";
 
-/** Links the release of a rename to the history of the item's other name. */
+/** Leads from a name that an item has left to its new one. Shows nothing for another release. */
 export function RenameNote({ namespace, release }: { namespace: string; release: Release }) {
-  const { renamedFrom, renamedTo } = release;
-  const other = renamedFrom ?? renamedTo;
+  const { renamedTo } = release;
   return (
-    other !== undefined && (
+    renamedTo !== undefined && (
       <p className="muster-message">
-        Release {release.release} renamed the item {renamedFrom === undefined ? "to" : "from"}{" "}
-        <Link to={`${itemAddress(namespace, other)}?tab=history`}>{other}</Link>, which has its{" "}
-        {renamedFrom === undefined ? "later" : "earlier"} releases.
+        Release {release.release} renamed the item to{" "}
+        <Link to={`${itemAddress(namespace, renamedTo)}?tab=history`}>{renamedTo}</Link>, which has
+        its whole history.
       </p>
     )
   );

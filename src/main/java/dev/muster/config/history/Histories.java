@@ -78,9 +78,15 @@ public final class Histories {
         : EvictionPlan.pruning(path, history, history.children().size() - 1).changes();
   }
 
-  /** Adds the deletion of the releases that an item has left under its former names. */
+  /**
+   * Adds the deletion of the releases that an item has left under its former names. Adds nothing
+   * for a name that it has left too, because those releases are still its past.
+   */
   public static void purgeFormerNames(
       State state, String namespace, String item, List<Guard> guards, List<Change> changes) {
+    if (Releases.isVacated(state, namespace, item)) {
+      return;
+    }
     for (String name : FormerNames.of(state, namespace, item)) {
       Path path = Releases.path(namespace, name);
       Node history = Objects.requireNonNull(state.tree().find(path));

@@ -39,8 +39,8 @@ public class RenameResource {
       operationId = "renameConfigs",
       summary = "Rename an item or a folder, or preview that",
       description =
-          "Moves the item and everything below its name in one transaction, with types, metadata and secrecy."
-              + " It overwrites nothing. Each secret also requires `reveal` permission on its old name.")
+          "Moves the item and everything below its name in one transaction, with types, metadata, secrecy, schemas and history."
+              + " It rewrites the includes of those items, and overwrites nothing. Each secret also requires `reveal` permission on its old name.")
   @Performs(
       value = Action.CONFIG_RENAME,
       unless = @Variant(query = "dryRun", action = Action.IMPORT_OR_COPY_DRY_RUN))
