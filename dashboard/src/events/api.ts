@@ -123,7 +123,7 @@ export function useDiff({ namespace, name, release }: ConfigChange) {
     queryFn: ({ signal }) =>
       get("namespaces/{namespace}/diff/{item}", {
         path: { namespace, item: name },
-        query: { from: release - 1, to: release },
+        query: { to: release },
         signal,
       }),
     staleTime: Infinity,

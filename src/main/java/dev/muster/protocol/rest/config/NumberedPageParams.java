@@ -1,6 +1,7 @@
 package dev.muster.protocol.rest.config;
 
 import dev.muster.service.RequestLimits;
+import dev.muster.service.config.history.HistoryService;
 import jakarta.validation.constraints.Max;
 import jakarta.validation.constraints.Min;
 import jakarta.ws.rs.DefaultValue;
@@ -18,7 +19,7 @@ public record NumberedPageParams(
         int limit,
     @Parameter(description = "Includes only the entries before this number. Pass `next` of the previous page")
         @RestQuery
-        @Nullable Long before) {
+        @Min(HistoryService.RELEASE_MIN) @Nullable Long before) {
 
   public long upperBound() {
     return before == null ? Long.MAX_VALUE : before;

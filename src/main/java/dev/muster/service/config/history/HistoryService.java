@@ -51,6 +51,8 @@ import org.jspecify.annotations.Nullable;
 /** Lists, restores and purges the releases of items, including deleted items. */
 @Singleton
 public class HistoryService {
+  /** The lowest number of a release, which in a renamed item's {@link Past} can be negative. */
+  public static final long RELEASE_MIN = -Long.MAX_VALUE;
 
   private final DirectChanges writer;
   private final BlockingQueries queries;

@@ -116,7 +116,7 @@ public class RollbackResource {
   public Uni<Versioned<Transfer>> rollBack(
       @BeanParam ItemPath path,
       @Parameter(required = true, description = "The release number") @RestQuery
-          @Nullable Long release,
+          @Min(HistoryService.RELEASE_MIN) @Nullable Long release,
       @BeanParam ChangeParams change,
       @BeanParam Attribution attribution) {
     if (release == null) {
