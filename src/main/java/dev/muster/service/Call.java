@@ -47,12 +47,7 @@ public final class Call {
   private String protocol = Protocols.REST;
   private @Nullable String application;
   private boolean isKnownProcess;
-  private String declaredAuthor = "";
-  private String message = "";
-  private boolean skipsBake;
-  private volatile boolean skipsCanary;
-  private boolean endsRollouts;
-  private volatile Set<Harm> allowedHarms = Set.of();
+  private volatile WriteOptions options = WriteOptions.NONE;
   private List<Fence> fences = List.of();
   private UnaryOperator<Address> checkedAs = UnaryOperator.identity();
   private volatile @Nullable ServiceOperation operation;
@@ -167,49 +162,24 @@ public final class Call {
     return this;
   }
 
-  /** Sets the author and the reason that the caller declares for a change. */
-  public Call attributedTo(String author, String reason) {
-    declaredAuthor = author;
-    message = reason;
+  public WriteOptions options() {
+    return options;
+  }
+
+  /** Changes the options of the change that this call writes. */
+  public Call with(UnaryOperator<WriteOptions> change) {
+    options = change.apply(options);
     return this;
   }
 
-  /** Declines the bake time of the change that this call writes. */
-  public Call withoutBake() {
-    skipsBake = true;
-    return this;
-  }
-
-  /** Declines the canary of the change that this call writes. The audit event records that. */
-  public Call withoutCanary() {
-    skipsCanary = true;
-    return this;
-  }
-
-  /** Declines the canary, and lets the write abort a rollout of its item. */
-  public Call endingRollouts() {
-    endsRollouts = true;
-    return withoutCanary();
-  }
-
-  public boolean endsRollouts() {
-    return endsRollouts;
-  }
-
-  public boolean skipsCanary() {
-    return skipsCanary;
-  }
-
-  /** Lets the change that this call writes do some harms. The audit event records them. */
+  /** Lets the change do some harms, apart from those that a member does not know yet. */
   public Call allowing(Set<Harm> harms) {
-    Set<Harm> known = new HashSet<>(harms);
-    known.removeIf(harm -> !harm.isKnownIn(policy.store().local()));
-    allowedHarms = Harm.union(allowedHarms, known);
+    if (!harms.isEmpty()) {
+      Set<Harm> known = new HashSet<>(harms);
+      known.removeIf(harm -> !harm.isKnownIn(policy.store().local()));
+      options = options.allowing(known);
+    }
     return this;
-  }
-
-  public Set<Harm> allowedHarms() {
-    return allowedHarms;
   }
 
   /** Makes writes fail unless these locks are still held with the given fencing tokens. */
@@ -454,18 +424,11 @@ public final class Call {
   /** Returns the author to store with a change, such as {@code ann via deploy-token}. */
   public String author() {
     String name = caller.identity().name();
+    String declaredAuthor = options.author();
     if (name.isEmpty() || name.equals(declaredAuthor)) {
       return declaredAuthor;
     }
     return declaredAuthor.isEmpty() ? name : declaredAuthor + " via " + name;
-  }
-
-  public String declaredAuthor() {
-    return declaredAuthor;
-  }
-
-  public String message() {
-    return message;
   }
 
   /** Returns the name for a service's history: the author, or else the caller's address. */
@@ -475,7 +438,7 @@ public final class Call {
 
   /** Returns the validated author and message for a release. */
   public Publication publication() {
-    return new Publication(author(), message, skipsBake, allowedHarms).validated();
+    return new Publication(author(), options.message(), options.skipsBake(), options.allowed()).validated();
   }
 
   /** Creates a record for the replicated audit trail, and adds its details to the audit event. */
@@ -483,7 +446,7 @@ public final class Call {
       Action action, String subject, Map<String, String> details) {
     AuditedOperation created =
         new AuditedOperation(
-            action.auditName(), subject, author(), message, caller.address(), details);
+            action.auditName(), subject, author(), options.message(), caller.address(), details);
     auditRecord = created;
     return created;
   }

@@ -267,11 +267,11 @@ public final class ServiceOperation {
       List<String> items) {
     Caller caller = call.caller();
     Map<String, String> details = new TreeMap<>(call.auditDetails());
-    if (call.skipsCanary()) {
+    if (call.options().skipsCanary()) {
       details.put("steps", "none");
     }
-    if (!call.allowedHarms().isEmpty()) {
-      details.put("allow", Harm.join(call.allowedHarms()));
+    if (!call.options().allowed().isEmpty()) {
+      details.put("allow", Harm.join(call.options().allowed()));
     }
     if (outcome == AuditOutcome.REFUSED && error != null) {
       details.put("why", error.detail()); // A denial names permissions, never content.
@@ -281,11 +281,11 @@ public final class ServiceOperation {
         new AuditEntry(
             identity.name(),
             identity.kind() == Identity.Kind.ANYONE ? "" : identity.kind().text(),
-            call.declaredAuthor(),
+            call.options().author(),
             caller.address(),
             recorded.auditName(),
             subject(),
-            call.message(),
+            call.options().message(),
             outcome,
             error == null ? null : error.code().text(),
             revision,

@@ -122,6 +122,20 @@ class SourceHarmsTest extends CanaryFixture {
   }
 
   @Test
+  void aCommitThatMovesTheFilesWaitsButARevertOfANewFileDoesNot() {
+    follow("README.md", "Hi", "cart.yml", "a: 1");
+    startProcess("cart");
+    push("cart.properties", "a=2");
+    push("cart.properties", null);
+    assertSynced();
+
+    push("cart.yml", null, "settings/cart.yml", "a: 1");
+    assertWaits("drop", "cart.yml");
+    allow("drop");
+    assertSynced();
+  }
+
+  @Test
   void eachHarmMustBeAllowed() {
     follow("cart.yml", "muster.include: lib/db.yml", "lib/db.yml", "a: 1", "note.txt", "1");
     startProcess("cart");

@@ -20,6 +20,7 @@ import dev.muster.format.Problem;
 import dev.muster.outbound.RemoteException;
 import dev.muster.outbound.RemoteServer;
 import dev.muster.service.Listing;
+import dev.muster.store.core.Node;
 import dev.muster.store.memory.FetchMemory;
 import dev.muster.store.memory.Heap;
 import dev.muster.store.replicated.ClusterClock;
@@ -258,7 +259,8 @@ final class KubernetesRemote implements RemotePlatform {
         // The filler reports the object, and leaves it as it is.
       }
     }
-    if (!clients.equals(FilledObjects.of(bridge.node(), bridge.namespace()))) {
+    Node stored = context.store().local().tree().find(bridge.path());
+    if (stored != null && !clients.equals(FilledObjects.of(stored, bridge.namespace()))) {
       context.commit(bridge, List.of(FilledObjects.put(bridge.path(), clients)));
     }
   }

@@ -7,7 +7,7 @@ import dev.muster.cli.api.ConnectionOptions;
 import dev.muster.cli.api.ExitCodes;
 import dev.muster.cli.output.Terminal;
 import dev.muster.cli.reader.ReaderOptions;
-import dev.muster.config.application.process.SyncedFolder;
+import dev.muster.config.harm.SyncedFolder;
 import dev.muster.format.edit.EnvText;
 import dev.muster.format.edit.PropertyForm;
 import java.io.IOException;

@@ -1,10 +1,10 @@
 package dev.muster.config.check;
 
 import dev.muster.config.application.process.ProcessIndex;
-import dev.muster.config.application.process.SyncedFolder;
 import dev.muster.config.effective.layer.ClientSpec;
 import dev.muster.config.harm.Harm;
 import dev.muster.config.harm.HarmFinding;
+import dev.muster.config.harm.SyncedFolder;
 import dev.muster.config.item.ConfigPages;
 import dev.muster.store.core.State;
 import java.util.ArrayList;
@@ -47,7 +47,7 @@ final class Drops {
   void addFolders(ChangeImpact impact) {
     Set<String> synced =
         ProcessIndex.of(impact.state, impact.namespace).running(deleted, Set.of()).stream()
-            .flatMap(process -> Stream.ofNullable(SyncedFolder.of(process)))
+            .flatMap(process -> Stream.ofNullable(SyncedFolder.of(process.identity().labels())))
             .collect(Collectors.toCollection(TreeSet::new));
     for (String folder : synced) {
       List<String> items = deleted.stream().filter(item -> item.startsWith(folder)).toList();

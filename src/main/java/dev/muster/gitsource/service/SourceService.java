@@ -105,7 +105,7 @@ public class SourceService {
       operation.requiring(Verb.ADMIN, Addresses.NAMESPACES);
     }
     return operation.run(() ->
-        admit(namespace, settings, update, call.allowedHarms())
+        admit(namespace, settings, update, call.options().allowed())
             .chain(allowance ->
                 Uni.createFrom()
                     .completionStage(sources.put(namespace, settings, update, allowance)))
@@ -143,7 +143,7 @@ public class SourceService {
         state ->
             Versioned.at(
                     state.revision(),
-                    dryRun.run(state, namespace, settings, update, call.allowedHarms()))
+                    dryRun.run(state, namespace, settings, update, call.options().allowed()))
                 .largeIf(true);
     return connect(call, Action.SOURCE_PREVIEW, namespace)
         .run(() ->
@@ -206,7 +206,7 @@ public class SourceService {
             ? call.perform(Action.SOURCE_SYNC, configs(namespace))
             : call.perform(Action.SOURCE_SYNC).requiringWithin(Verb.PUBLISH, configs(namespace));
     return operation.run(() ->
-        (call.allowedHarms().isEmpty()
+        (call.options().allowed().isEmpty()
                 ? trigger(namespace, reapply)
                 : triggerAllowing(call, namespace, reapply, commit))
             .call(revision -> awaitSync(namespace, revision))
@@ -244,7 +244,7 @@ public class SourceService {
     if (own.isEmpty()) {
       waiting.stream().flatMap(SourceService::concerned).forEach(call.publishAuthorizer(namespace));
     }
-    return Allowance.of(call.allowedHarms(), own);
+    return Allowance.of(call.options().allowed(), own);
   }
 
   /** A harm may also be in an earlier change that is published together with this one. */

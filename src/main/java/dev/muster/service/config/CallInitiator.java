@@ -19,7 +19,7 @@ public class CallInitiator implements Initiator {
 
   public CallInitiator(Call call, State state, String namespace) {
     this.call = call;
-    this.allowed = call.allowedHarms();
+    this.allowed = call.options().allowed();
     this.namespace = namespace;
     this.state = state;
   }

@@ -177,10 +177,10 @@ public class PublishService {
     DirectChanges writer =
         call.fenced(items, items::withStore)
             .with(changeSet -> isChecked ? changeSet.withInitiator(report) : changeSet.unchecked());
-    if (call.endsRollouts()) {
+    if (call.options().endsRollouts()) {
       writer = writer.with(changeSet -> changeSet.withEndsRollouts(true));
     }
-    return call.skipsCanary() ? writer : writer.withPolicy(RequiredCanary::checkDirectWrite);
+    return call.options().skipsCanary() ? writer : writer.withPolicy(RequiredCanary::checkDirectWrite);
   }
 
   private static DirectChanges revealing(Call call, ItemKey key, DirectChanges writer) {

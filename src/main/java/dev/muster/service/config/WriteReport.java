@@ -65,7 +65,7 @@ public final class WriteReport extends CallInitiator {
     String namespace = plan.namespace();
     boolean isOversight =
         DefaultRollout.of(plan.state(), namespace) != null
-            && !call.skipsCanary()
+            && !call.options().skipsCanary()
             && !ChangeRule.enforcesCanary(plan.state(), namespace)
             && plan.changeSet().request() == 0
             && !plan.isRollback()

@@ -14,6 +14,7 @@ import dev.muster.bridge.engine.RemotePlatform;
 import dev.muster.bridge.engine.RemotePlatform.Reconciled;
 import dev.muster.bridge.engine.RemoteRegistry.Listing;
 import dev.muster.bridge.engine.SyncContext;
+import dev.muster.config.application.FilledObjects;
 import dev.muster.config.effective.EffectiveConfigs;
 import dev.muster.config.secret.Secrets;
 import dev.muster.config.secret.TestMasterKeys;
@@ -50,6 +51,7 @@ class PodRegistrationsTest extends BridgeFixture {
   private volatile String pods = OLD;
   private volatile String slices = "";
   private volatile String services = "";
+  private volatile String configMaps = "";
   private StubServer api;
 
   private static String pod(String name, String uid, String address) {
@@ -72,7 +74,7 @@ class PodRegistrationsTest extends BridgeFixture {
                 .formatted(
                     request.contains("/pods")
                         ? pods
-                        : request.contains("/services") ? services : slices));
+                        : request.contains("/services") ? services : request.contains("/configmaps") ? configMaps : slices));
     var configs = new EffectiveConfigs(new Secrets(TestMasterKeys.of("a")));
     RemoteServer server = RemoteServer.withToken(api.http, api.url(), "");
     connector =
@@ -102,7 +104,7 @@ class PodRegistrationsTest extends BridgeFixture {
             "",
             null,
             "",
-            new KubernetesSettings(labelSelector, false, false, List.of("*"))));
+            new KubernetesSettings(labelSelector, !configMaps.isEmpty(), false, List.of("*"))));
   }
 
   /** Makes each pass list again, so that the test needs no thread. */
@@ -139,6 +141,22 @@ class PodRegistrationsTest extends BridgeFixture {
     register(CART, instance);
     show(pods);
     assertTrue(receivesTraffic(CART));
+  }
+
+  @Test
+  void theCheckForHarmLearnsWhichConfigurationsAreFilled() {
+    configMaps =
+        "{'metadata':{'name':'cart','uid':'1','labels':{'muster.dev/application':'cart'},"
+            + "'annotations':{'muster.dev/profiles':'prod'}}}";
+    select("*", "");
+    passes(2);
+    assertEquals(
+        List.of("cart[prod]"),
+        FilledObjects.in(store.local(), NS).stream().map(at -> at.app() + at.profiles()).toList());
+
+    configMaps = "";
+    passes(2);
+    assertEquals(Set.of(), FilledObjects.in(store.local(), NS));
   }
 
   @Test

@@ -124,8 +124,7 @@ class HarmfulChangesTest extends CliFixture {
         "rollout start pay.yaml DIR/pay.yaml --percent 5",
         "apply DIR",
         "apply DIR --steps 10:1h,100",
-        "config rollback pay.yaml 2",
-        "config rollback pay.yaml 2 --review",
+        
         "promote --from OTHER pay.yaml"
       })
   void everyWayInPassesTheOption(String template) throws IOException {
@@ -145,11 +144,23 @@ class HarmfulChangesTest extends CliFixture {
   @Test
   void pruningWithTheWrongDirectoryDeletesNothing() throws IOException {
     String line = "apply " + Files.createDirectory(directory.resolve("in")) + " --prune";
-    refused("delete", line);
+    refused("drop,delete", line);
     file("in/README.txt", "Not the configuration");
-    refused("delete", line);
+    refused("drop,delete", line);
 
-    assertContains("4 deleted", passes(line + " --allow delete").out());
+    assertContains("4 deleted", passes(line + " --allow drop,delete").out());
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"config rollback pay.yaml 2", "config rollback pay.yaml 2 --review"})
+  void aRollbackIsNeverEmptyButMayBreak(String line) throws IOException {
+    passes("config put pay.yaml " + file("empty", "") + " --allow empty");
+    passes("config put pay.yaml " + file("bad", "muster.include: no.yaml") + " --allow break");
+    put("pay.yaml", "pool: 2\n");
+    String breaking = line.replace(" 2", " 3");
+    refused("break", breaking);
+    passes(line);
+    passes(breaking + " --allow break");
   }
 
   @Test

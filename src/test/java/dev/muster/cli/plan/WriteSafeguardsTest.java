@@ -154,7 +154,7 @@ class WriteSafeguardsTest extends CliFixture {
     assertEquals(List.of(), warnings(given().delete(api("/configs/application.yml"))));
     assertEquals(
         List.of(LOSE + "the keys hosts[0], pool, url."),
-        warnings(given().delete(api("/configs/till.yml"))));
+        warnings(given().delete(api("/configs/till.yml?allow=drop"))));
   }
 
   @Test
@@ -163,7 +163,7 @@ class WriteSafeguardsTest extends CliFixture {
     put("site.txt", "hello");
     start("one", "/configs/rules.json");
     start("two", "/configs/site.txt");
-    assertEquals(List.of("Running processes lose the key a."), warnings(put("rules.json", "{}")));
+    assertEquals(List.of("Running processes lose the key a."), warnings(put("rules.json", "{\"b\": 1}")));
     assertEquals(List.of(), warnings(put("site.txt", "bye")));
     assertEquals(
         List.of("Running processes lose all of site.txt."),
@@ -174,7 +174,7 @@ class WriteSafeguardsTest extends CliFixture {
   @ValueSource(
       strings = {
         "config put till.yml DIR/till.yml",
-        "config delete till.yml",
+        
         "apply DIR",
         "rollback --app till --to EMPTY",
         "rollout start till.yml DIR/till.yml --percent 5"

@@ -8,9 +8,12 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.muster.cli.CliFixture;
 import dev.muster.cli.api.ApiClient;
 import dev.muster.cluster.Await;
+import dev.muster.config.application.process.ProcessRecord;
 import dev.muster.config.item.Content;
+import dev.muster.store.replicated.ReplicatedStore;
 import io.quarkus.test.junit.QuarkusTest;
 import io.restassured.RestAssured;
+import jakarta.inject.Inject;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -25,6 +28,8 @@ import org.junit.jupiter.api.Test;
 
 @QuarkusTest
 class SyncCommandTest extends CliFixture {
+  @Inject ReplicatedStore store;
+
   private Thread sync = new Thread(() -> {});
 
   @AfterEach
@@ -81,6 +86,21 @@ class SyncCommandTest extends CliFixture {
     // After a reload, the command still replaces its manifest through a temporary file.
     Set<String> files = Set.of(".muster-sync", "a.txt", "own.txt");
     Await.until("only " + files, () -> files.equals(Set.of(Path.of(out()).toFile().list())));
+  }
+
+  @Test
+  void theFolderIsEmptiedOnlyOnPurpose() throws IOException {
+    put("wéb,1/a.txt", "one");
+    start("sync", out(), "--prefix", "wéb,1", "--client-name", "web-1");
+    awaitContent("out/a.txt", "one");
+    Await.until(
+        "the host is recorded",
+        () -> ProcessRecord.nodesOf(store.local(), namespace, "web-1").findAny().isPresent());
+
+    assertContains("--allow drop", exits(3, "config", "rename", "wéb,1", "site").err());
+    assertContains("--allow drop", exits(3, "config", "delete", "wéb,1/a.txt").err());
+    ok("config", "rename", "wéb,1", "site", "--allow", "drop");
+    awaitContent("out/a.txt", null);
   }
 
   @Test

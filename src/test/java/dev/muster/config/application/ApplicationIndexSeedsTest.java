@@ -215,7 +215,7 @@ class ApplicationIndexSeedsTest {
           assertEquals(now == null, effect.problem() != null, () -> client + " " + effect);
           if (now != null) {
             assertEquals(diff(old == null ? Map.of() : old, now), effect.keys(), client::toString);
-          } else if (keepsRules(after, entry)) {
+          } else if (keepsRules(after, entry) && keepsAnItem(after, entry)) {
             regressions++;
             assertFalse(analysis.regressions().isEmpty(), () -> client + " " + edits.keySet());
           }
@@ -229,6 +229,13 @@ class ApplicationIndexSeedsTest {
     if (footprint != null && !footprint.overlaps(Footprint.ofItems(edits.keySet()))) {
       assertEquals(values(before, client), values(after, client), client::toString);
     }
+  }
+
+  /** An application without an item of its own may be retired, and is not protected. */
+  private static boolean keepsAnItem(State after, IndexedApplication entry) {
+    return !entry.application().files().isEmpty()
+        && entry.application().items().stream()
+            .anyMatch(item -> Configs.find(after, NS, item) != null);
   }
 
   /** An edit can reveal that an application which nobody has run uses Spring. */

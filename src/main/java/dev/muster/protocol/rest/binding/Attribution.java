@@ -13,6 +13,6 @@ public record Attribution(
         @Nullable String message) {
   public Call call() {
     return CurrentRequest.call()
-        .attributedTo(author == null ? "" : author, message == null ? "" : message);
+        .with(options -> options.attributedTo(author == null ? "" : author, message == null ? "" : message));
   }
 }

@@ -1,6 +1,7 @@
 package dev.muster.protocol.rest.binding;
 
 import dev.muster.service.Call;
+import dev.muster.service.WriteOptions;
 import jakarta.ws.rs.BeanParam;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.eclipse.microprofile.openapi.annotations.parameters.Parameter;
@@ -21,8 +22,8 @@ public record DirectWriteParams(
   public Call call() {
     Call call = publication.call();
     if (steps != null) {
-      return call.endingRollouts();
+      return call.with(WriteOptions::endingRollouts);
     }
-    return publication.bake() == null ? call : call.withoutCanary();
+    return publication.bake() == null ? call : call.with(WriteOptions::withoutCanary);
   }
 }

@@ -1,6 +1,7 @@
 package dev.muster.protocol.rest.binding;
 
 import dev.muster.service.Call;
+import dev.muster.service.WriteOptions;
 import jakarta.ws.rs.BeanParam;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.eclipse.microprofile.openapi.annotations.parameters.Parameter;
@@ -20,6 +21,6 @@ public record PublicationParams(
 
   public Call call() {
     Call call = allow.applyTo(attribution.call());
-    return bake == null ? call : call.withoutBake();
+    return bake == null ? call : call.with(WriteOptions::withoutBake);
   }
 }

@@ -20,6 +20,7 @@ import dev.muster.service.Addresses;
 import dev.muster.service.Call;
 import dev.muster.service.NamespaceChecks;
 import dev.muster.service.Versioned;
+import dev.muster.service.WriteOptions;
 import dev.muster.service.config.CallInitiator;
 import dev.muster.service.config.PublishWarnings;
 import dev.muster.service.config.ReviewIdentity;
@@ -285,7 +286,7 @@ public class ChangeRequestService {
     if (namesPlan
         && changes.stream()
             .noneMatch(change -> change.plan() != null && change.plan().hasSteps())) {
-      call.withoutCanary();
+      call.with(WriteOptions::withoutCanary);
       return changes.stream()
           .map(change -> authorize(call, namespace, change).endingRollout())
           .toList();

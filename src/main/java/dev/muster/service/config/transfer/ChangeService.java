@@ -22,6 +22,7 @@ import dev.muster.service.NamespaceChecks;
 import dev.muster.service.ServiceOperation;
 import dev.muster.service.Versioned;
 import dev.muster.service.Workers;
+import dev.muster.service.WriteOptions;
 import dev.muster.service.config.CallInitiator;
 import dev.muster.service.config.ItemKey;
 import dev.muster.service.config.ReviewIdentity;
@@ -118,7 +119,7 @@ public class ChangeService {
     Submission submission =
         call.fenced(pipeline, pipeline::withStore).prepare(state, changeSet, route);
     if (options.skipsCanary()) {
-      call.withoutCanary();
+      call.with(WriteOptions::withoutCanary);
       return submission;
     }
     return submission.enforcingCanary();

@@ -16,6 +16,7 @@ import dev.muster.protocol.rest.config.effective.EffectiveConfigTestBase;
 import io.quarkus.test.junit.QuarkusTest;
 import io.restassured.response.ValidatableResponse;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -87,6 +88,9 @@ class HarmfulChangesTest extends EffectiveConfigTestBase {
           break | PATCH  | configs/shared/db.yaml?             | {"host": "${url}"}
           break | PUT    | rollouts/shared/db.yaml?percent=1&  | host: ${url}
           break | PUT    | configs/application.yaml?           | muster.include: missing.yaml
+          drop  | DELETE | configs/cart.yaml?                  | ''
+          drop  | POST   | rename/cart.yaml?to=basket.yaml&    | ''
+          empty | PUT    | configs/cart.yaml?                  | '# Carturl: x'
           empty | PUT    | configs/cart.yaml?                  | ''
           empty | PUT    | configs/cart.yaml?                  | '  '
           empty | PUT    | rollouts/cart.yaml?percent=1&       | ''
@@ -137,7 +141,8 @@ class HarmfulChangesTest extends EffectiveConfigTestBase {
     put("flags.json", "{\"a\": 1}");
     assertRefused(send("PATCH", "configs/flags.json", "null"), "empty");
     assertRefused(send("PUT", "configs/flags.json", "null\n"), "empty");
-    send("PUT", "configs/flags.json", "{}").statusCode(200);
+    assertRefused(send("PUT", "configs/flags.json", "{}"), "empty");
+    send("PATCH", "configs/flags.json", "{\"a\": null}").statusCode(200);
     send("PUT", "configs/notes.txt", "").statusCode(201);
     send("PUT", "configs/notes.txt", "\n").statusCode(200);
   }
@@ -159,6 +164,26 @@ class HarmfulChangesTest extends EffectiveConfigTestBase {
     send("POST", "copy?allow=break&from=" + source, "")
         .statusCode(200)
         .body("replaced", equalTo(1));
+  }
+
+  @Test
+  void everyWayInRefusesToDropAFile() {
+    runCart();
+    String source = Http.createNamespace();
+    Http.put(source, "shared/db.yaml", "host: db1");
+    Http.put(source, "settings/cart.yaml", "url: db1");
+    Map<String, String> requests =
+        Map.of(
+            "copy?mode=mirror&from=" + source, "",
+            "promote?from=" + source, "{\"items\": [{\"name\": \"cart.yaml\"}]}",
+            "change-requests?author=ann", DELETION.replace("shared/db.yaml", "cart.yaml"));
+    requests.forEach((target, body) -> {
+      assertRefused(send("POST", target + "&dryRun=true", body), "drop");
+      assertRefused(send("POST", target, body), "drop")
+          .body("harms[0].items", contains("cart.yaml"))
+          .body("harms[0].applications", contains("cart"));
+      send("POST", target + "&dryRun=true&allow=drop", body).statusCode(200);
+    });
   }
 
   @Test
@@ -185,6 +210,20 @@ class HarmfulChangesTest extends EffectiveConfigTestBase {
     assertRefused(send("POST", "change-requests/1?action=publish", ""), "break");
     send("POST", "change-requests/1?action=publish&allow=break", "").statusCode(200);
     send("GET", "change-requests/1", "").body("request.allowed", contains("break"));
+  }
+
+  @Test
+  void aRolloutReplacesAColleaguesOnlyIfItNamesItsRevision() {
+    put("cart.yaml", "a: 1");
+    String target = "rollouts/cart.yaml?percent=1&author=";
+    send("PUT", target + "ann", "a: 2").statusCode(201);
+    assertRefused(send("PUT", target + "bob", "a: 3"), "overwrite");
+    given()
+        .header("If-Match", send("GET", "rollouts/cart.yaml", "").extract().header("ETag"))
+        .body("a: 3")
+        .put(Http.API + "/namespaces/" + namespace + "/" + target + "bob")
+        .then()
+        .statusCode(200);
   }
 
   @Test

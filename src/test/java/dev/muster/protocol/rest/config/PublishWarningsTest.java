@@ -48,21 +48,24 @@ class PublishWarningsTest extends EffectiveConfigTestBase {
   @Test
   void warnsOfANewItemThatAnotherExtensionOverrides() {
     put("cart.yml", "pool: 1");
-    String change = "{\"changes\": [{\"item\": \"cart.yaml\", \"content\": \"pool: 2\"}]}";
+    send("PUT", "configs/cart.yaml", "pool: 2")
+        .statusCode(422)
+        .body("detail", containsString("'cart.yml' has that key"));
+    String change = "{\"changes\": [{\"item\": \"cart.yaml\", \"content\": \"size: 2\"}]}";
     String warning = "cart.yml takes precedence";
     assertWarns(send("POST", "change-requests?author=ci&dryRun=true", change), warning);
-    assertWarns(send("PUT", "configs/cart.yaml", "pool: 2"), warning);
-
+    assertWarns(send("PUT", "configs/cart.yaml", "size: 2"), warning);
     send("PUT", "configs/cart.yaml", "pool: 3").statusCode(200).body("warnings", nullValue());
     send("PUT", "configs/cart.properties", "pool=4").statusCode(201).body("warnings", nullValue());
   }
 
   @Test
-  void everyWayToChangeAnIncludedItemWarns() {
+  void everyWayToChangeAnItemOfABrokenApplicationWarns() {
     put("shared/db.yml", "host: db1");
     send("PUT", "configs/cart/application.yml", "muster.include: shared/db.yml\nurl: ${host}")
         .statusCode(201)
         .body("warnings", nullValue());
+    put("shared/db.yml?allow=break", "host: y${url}");
     assertWarns(
         send("PUT", "rollouts/shared/db.yml?percent=1", "host: ${url}"), "host -> url -> host");
     send("POST", "rollouts/shared/db.yml?promote=true", "").statusCode(200);
@@ -80,8 +83,8 @@ class PublishWarningsTest extends EffectiveConfigTestBase {
   @Test
   void aChangeRequestWarnsBeforeItIsPublished() {
     put("shared/db.yml", "host: db1");
-    put("cart.yml", "muster.include: shared/db.yml");
-    int number =
+    put("cart.yml", "muster.include: [shared/db.yml, missing.yml]");
+ int number =
         send(
                 "POST",
                 "change-requests?author=ci",

@@ -1,9 +1,10 @@
-package dev.muster.config.application.process;
+package dev.muster.config.harm;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.net.URLDecoder;
 import java.net.URLEncoder;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** The label by which a client says that it copies a whole folder, and not just single items. */
@@ -17,9 +18,9 @@ public final class SyncedFolder {
     return LABEL + "=" + URLEncoder.encode(folder, UTF_8).replace("%2F", "/");
   }
 
-  /** Returns the folder that a process copies, or null if it names none. */
-  public static @Nullable String of(ClientProcess process) {
-    String encoded = process.identity().labels().get(LABEL);
+  /** Returns the folder that a client's labels name, or null. */
+  public static @Nullable String of(Map<String, String> labels) {
+    String encoded = labels.get(LABEL);
     try {
       return encoded == null ? null : URLDecoder.decode(encoded, UTF_8);
     } catch (IllegalArgumentException malformed) {
