@@ -9,9 +9,12 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.muster.cli.CliFixture;
 import dev.muster.cli.api.ApiClient;
 import dev.muster.cluster.Await;
+import dev.muster.config.application.process.ProcessRecord;
 import dev.muster.config.item.Content;
+import dev.muster.store.replicated.ReplicatedStore;
 import io.quarkus.test.junit.QuarkusTest;
 import io.restassured.RestAssured;
+import jakarta.inject.Inject;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -26,6 +29,8 @@ import org.junit.jupiter.api.Test;
 
 @QuarkusTest
 class SyncCommandTest extends CliFixture {
+  @Inject ReplicatedStore store;
+
   private Thread sync = new Thread(() -> {});
 
   @AfterEach
@@ -102,6 +107,21 @@ class SyncCommandTest extends CliFixture {
 
     put("a.txt", "two");
     awaitContent("out/a.txt", "two");
+  }
+
+  @Test
+  void theFolderIsEmptiedOnlyOnPurpose() throws IOException {
+    put("wéb,1/a.txt", "one");
+    start("sync", out(), "--prefix", "wéb,1", "--client-name", "web-1");
+    awaitContent("out/a.txt", "one");
+    Await.until(
+        "the host is recorded",
+        () -> ProcessRecord.nodesOf(store.local(), namespace, "web-1").findAny().isPresent());
+
+    assertContains("--allow drop", exits(3, "config", "rename", "wéb,1", "site").err());
+    assertContains("--allow drop", exits(3, "config", "delete", "wéb,1/a.txt").err());
+    ok("config", "rename", "wéb,1", "site", "--allow", "drop");
+    awaitContent("out/a.txt", null);
   }
 
   @Test
