@@ -3,10 +3,10 @@ package dev.muster.config.check;
 import dev.muster.config.application.process.ClientProcess;
 import dev.muster.config.application.process.ProcessIndex;
 import dev.muster.config.application.process.Reading;
-import dev.muster.config.application.process.SyncedFolder;
 import dev.muster.config.effective.Preview;
 import dev.muster.config.effective.layer.ClientSpec;
 import dev.muster.config.effective.search.Footprint;
+import dev.muster.config.harm.SyncedFolder;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -56,7 +56,7 @@ public final class ProcessFiles {
               ? reading.revisions().keySet()
               : byRequest.computeIfAbsent(request, this::search));
     }
-    String folder = SyncedFolder.of(process);
+    String folder = SyncedFolder.of(process.identity().labels());
     if (folder != null) {
       change.edits.stream()
           .map(Preview.Edit::item)
