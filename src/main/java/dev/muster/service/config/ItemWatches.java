@@ -74,7 +74,8 @@ public class ItemWatches {
     }
 
     public boolean includes(String item) {
-      return !Collections.disjoint(keys, keys(namespace, Footprint.stemsOf(item, Footprint.FORM_SEPARATORS)));
+      return !Collections.disjoint(
+          keys, keys(namespace, Footprint.stemsOf(item, Footprint.FORM_SEPARATORS)));
     }
 
     public int size() {
@@ -98,7 +99,9 @@ public class ItemWatches {
     if (path.isAtOrUnder(NamespaceNodes.CONFIG) && path.depth() > 1) {
       return keys(
           path.segment(1),
-          path.depth() == 2 ? List.of(ALL) : Footprint.stemsOf(Configs.name(path), Footprint.FORM_SEPARATORS));
+          path.depth() == 2
+              ? List.of(ALL)
+              : Footprint.stemsOf(Configs.name(path), Footprint.FORM_SEPARATORS));
     } else if (path.isAtOrUnder(NamespaceNodes.ALL)
         && path.depth() == NamespaceNodes.ALL.depth() + 1) {
       return keys(path.name(), List.of(ALL));

@@ -57,7 +57,8 @@ final class PollingProcess {
       Map<String, Value> values = new TreeMap<>();
       EffectiveConfig.of(layers, true)
           .properties()
-          .forEach((key, at) -> values.put(key, new Value(at.property().value(), at.layer().item())));
+          .forEach(
+              (key, at) -> values.put(key, new Value(at.property().value(), at.layer().item())));
       held = values;
       version = state.revision();
       isFailing = false;

@@ -302,7 +302,8 @@ final class RandomOperations implements AutoCloseable {
       files.put(name + ".yaml", "%sdb: %s-%d\n%s: %d\n".formatted(include, name, at, own, at));
     }
     files.put("README.md", "Hello");
-    assertNull(runKilled(by -> transfer(bundle(files), Mode.MIRROR, by), EnumSet.allOf(Harm.class)));
+    assertNull(
+        runKilled(by -> transfer(bundle(files), Mode.MIRROR, by), EnumSet.allOf(Harm.class)));
     endChange("reset", true);
     backups.add(backUp());
   }
@@ -425,7 +426,8 @@ final class RandomOperations implements AutoCloseable {
   }
 
   private void commit(List<Change> changes) {
-    RejectedException.requireDone(fixture.store.submit(new Command.Transact(List.of(), changes)).join());
+    RejectedException.requireDone(
+        fixture.store.submit(new Command.Transact(List.of(), changes)).join());
   }
 
   private static void direct(CompletableFuture<WriteResult> write) {

@@ -65,23 +65,25 @@ class RandomOperationsTest {
   @CsvSource({"RECORDS_OF_PROCESSES, PARTIAL", "FILLING, PARTIAL", "REFUSAL_OF_DROPS, DROPPED"})
   void controlWithoutASafeguardHasItsFault(Safeguard safeguard, Fault fault) {
     assertTrue(
-        seeds(HISTORIES).anyMatch(seed -> {
-          try (var history = new RandomOperations(seed, Set.of(safeguard))) {
-            history.run(ROUNDS);
-            return history.faults.containsKey(fault);
-          }
-        }));
+        seeds(HISTORIES)
+            .anyMatch(seed -> {
+              try (var history = new RandomOperations(seed, Set.of(safeguard))) {
+                history.run(ROUNDS);
+                return history.faults.containsKey(fault);
+              }
+            }));
   }
 
   private static Set<String> runWithoutFaults(int histories) {
     Set<String> events = new TreeSet<>();
-    seeds(histories).forEach(seed -> {
-      try (var history = new RandomOperations(seed, Set.of())) {
-        history.run(ROUNDS);
-        assertEquals(Map.of(), history.faults);
-        events.addAll(history.events);
-      }
-    });
+    seeds(histories)
+        .forEach(seed -> {
+          try (var history = new RandomOperations(seed, Set.of())) {
+            history.run(ROUNDS);
+            assertEquals(Map.of(), history.faults);
+            events.addAll(history.events);
+          }
+        });
     return events;
   }
 

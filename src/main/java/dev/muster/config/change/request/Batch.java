@@ -94,11 +94,16 @@ record Batch(CheckedPlan part, List<Change> alongside) {
     return new UnfinishedChange.Progress(whole.namespace(), whole.state().revision(), items);
   }
 
-  /** Halves the groups, and again each half that does not fit in a transaction with more changes. */
+  /**
+   * Halves the groups, and again each half that does not fit in a transaction with more changes.
+   */
   private static List<Plan> halve(Plan whole, List<List<Step>> groups, List<Change> more) {
     Plan part =
         whole.withSteps(
-            groups.stream().flatMap(List::stream).sorted(Comparator.comparing(Step::item)).toList());
+            groups.stream()
+                .flatMap(List::stream)
+                .sorted(Comparator.comparing(Step::item))
+                .toList());
     if (groups.size() == 1) {
       requireFit(part, more);
     }

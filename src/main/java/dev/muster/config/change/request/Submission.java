@@ -133,8 +133,7 @@ public final class Submission {
   private List<Blocker> findBlockers() {
     if (!opensRequest()) {
       return Stream.concat(
-              changes.blockers().stream(),
-              Blocker.from(null, this::checkSize).stream())
+              changes.blockers().stream(), Blocker.from(null, this::checkSize).stream())
           .toList();
     }
     return changes.problems().isEmpty()

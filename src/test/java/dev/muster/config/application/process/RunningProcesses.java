@@ -14,7 +14,11 @@ public final class RunningProcesses {
 
   /** Records a process that reads single items. */
   public static void readItems(
-      ReplicatedStore store, String namespace, String client, Map<String, String> labels, String... items) {
+      ReplicatedStore store,
+      String namespace,
+      String client,
+      Map<String, String> labels,
+      String... items) {
     var identity = new Identity(client, "", "127.0.0.1", "rest", Kind.OWN, labels, null);
     try (var recorder = new ProcessRecorder(store)) {
       for (String item : items) {

@@ -103,7 +103,8 @@ class BatchTest extends PipelineFixture {
     run("cart");
     run("web");
 
-    var files = large("m", Map.of("application.yaml", "a: 2", "cart.yaml", "b: 2", "web.yaml", "c: 2"));
+    var files =
+        large("m", Map.of("application.yaml", "a: 2", "cart.yaml", "b: 2", "web.yaml", "c: 2"));
 
     assertTogether(mirror(files), "application.yaml", "cart.yaml", "web.yaml");
   }

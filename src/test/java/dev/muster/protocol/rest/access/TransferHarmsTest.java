@@ -293,7 +293,8 @@ class TransferHarmsTest extends AccessFixture {
     long created = requireNonNull(NamespaceNodes.find(store.local(), to)).stat().createdRevision();
     long filled = Configs.revision(store.local(), Configs.path(to, "cart.yaml"));
     for (long revision : List.of(created, filled)) {
-      assertTrue(store.events(revision).stream().anyMatch(at -> at.path().equals(Filling.path(to))));
+      assertTrue(
+          store.events(revision).stream().anyMatch(at -> at.path().equals(Filling.path(to))));
     }
     poll(to, NO_VERSION).then().statusCode(200);
   }
@@ -322,8 +323,12 @@ class TransferHarmsTest extends AccessFixture {
     String path = url("default", "/effective/refilled");
     String etag = as(admin).get(path).header("ETag");
     var waiting =
-        CompletableFuture.supplyAsync(
-            () -> as(admin).header("If-None-Match", etag).header("Muster-Client", "refilled-1").header("Prefer", "wait=30").get(path));
+        CompletableFuture.supplyAsync(() ->
+            as(admin)
+                .header("If-None-Match", etag)
+                .header("Muster-Client", "refilled-1")
+                .header("Prefer", "wait=30")
+                .get(path));
     Await.until(
         "the poll waits",
         () ->
@@ -334,7 +339,8 @@ class TransferHarmsTest extends AccessFixture {
 
     as(admin).delete(url("default", "?force=true")).then().statusCode(200);
 
-    for (Response each : List.of(waiting.get(), as(admin).header("If-None-Match", etag).get(path))) {
+    for (Response each :
+        List.of(waiting.get(), as(admin).header("If-None-Match", etag).get(path))) {
       each.then().statusCode(409).body("code", equalTo("namespace-not-filled"));
     }
   }
