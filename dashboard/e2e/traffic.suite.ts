@@ -1,7 +1,7 @@
 import { assert, beforeAll, expect, test } from "vitest";
 import type { Schemas } from "../src/api/http";
 import { WIDE } from "./browser";
-import { confirmDialog } from "./editing";
+import { allowHarm, confirmDialog } from "./editing";
 import { TestEnvironment } from "./environment";
 
 const env = TestEnvironment.shared();
@@ -120,6 +120,7 @@ test("a deletion names its lost keys, takes the required canary, and leaves its 
   const dialog = page.getByRole("dialog");
   await dialog.getByText("lose the key url").waitFor();
   await page.getByLabel("Type gate.yml to confirm").fill("gate.yml");
+  await allowHarm(page, "drop", "Delete");
   await dialog.getByRole("button", { name: "Delete" }).click();
   await page.getByRole("listitem", { name: /^Canary 10%/ }).waitFor();
   expect(await shop("GET", "/configs/gate.yml")).toContain("url: /pay");

@@ -259,7 +259,11 @@ final class FleetServer implements AutoCloseable {
   }
 
   void deleteSecret() throws IOException {
-    send("DELETE", NAMESPACE + "/configs/" + SECRET, "").expect(200);
+    String item = NAMESPACE + "/configs/" + SECRET;
+    // The last release, which the benchmarks also measure, does not know this harm.
+    if (send("DELETE", item, "").status() != 200) {
+      send("DELETE", item + "?allow=drop", "").expect(200);
+    }
   }
 
   void publishOwn(int application, int version) throws IOException {

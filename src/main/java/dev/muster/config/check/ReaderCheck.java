@@ -1,5 +1,6 @@
 package dev.muster.config.check;
 
+import dev.muster.config.application.Application;
 import dev.muster.config.application.ChangeAnalysis;
 import dev.muster.config.application.ChangeAnalysis.Candidate;
 import dev.muster.config.application.ObservedRead;
@@ -9,6 +10,7 @@ import dev.muster.config.application.process.Processes;
 import dev.muster.config.check.Verdict.Failure;
 import dev.muster.config.effective.Preview;
 import dev.muster.config.effective.layer.ClientSpec;
+import dev.muster.config.effective.layer.LayerName;
 import dev.muster.config.harm.HarmFinding;
 import dev.muster.config.item.Configs;
 import dev.muster.config.rollout.Rollout;
@@ -110,14 +112,28 @@ final class ReaderCheck {
       boolean isProtected =
           analysis.keepsOwnFiles(candidate) || !Processes.areAllRecorded(impact.state);
       Set<ClientSpec> remembered = rememberedReads(candidate);
+      boolean isSpringAssumed = mayIgnoreNewFile(candidate.application());
       for (ClientSpec client : candidate.configurations()) {
         if (checked.add(client)) {
           Claim claim = remembered.contains(client) ? Claim.FILES : Claim.LOADS;
-          check(client, rollout -> false, isProtected ? claim : Claim.NONE);
+          ClientSpec form = isSpringAssumed ? client.throughConfigServer() : client;
+          check(form, rollout -> false, isProtected ? claim : Claim.NONE);
         }
       }
     }
     return verdict(List.of(), analysis.hasCheckedCandidates());
+  }
+
+  /**
+   * Returns whether nothing shows how an application is read, and the change adds a file that it
+   * never gets if it is a client of Config Server, such as {@code till.json} beside {@code till.yml}.
+   */
+  private boolean mayIgnoreNewFile(Application application) {
+    return application.loader() == Application.Loader.UNKNOWN
+        && application.items().stream().anyMatch(LayerName::isSpring)
+        && application.files().stream()
+            .filter(file -> !LayerName.isSpring(file) && LayerName.isNamedAfter(file, application.name()))
+            .anyMatch(file -> Configs.find(impact.state, impact.namespace, file) == null);
   }
 
   private boolean includesItems(ClientSpec client, String item) {

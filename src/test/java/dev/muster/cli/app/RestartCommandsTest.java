@@ -142,7 +142,7 @@ class RestartCommandsTest extends CliFixture {
     put("cart.yaml", "pool: 1");
     put("cart-prod.yaml", "pool: 2");
     load("prod", "");
-    JsonNode deleted = ok("config", "delete", "cart-prod.yaml", "--json").json();
+    JsonNode deleted = ok("config", "delete", "cart-prod.yaml", "--allow", "drop", "--json").json();
     String adoption = api("/adoption?revision=" + deleted.path("revision"));
     load("prod", "&restart=true");
     Await.until(

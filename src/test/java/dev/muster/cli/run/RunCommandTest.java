@@ -159,7 +159,7 @@ class RunCommandTest extends CliFixture {
     await(List.of("applied"), () -> reports("application.properties", "result"));
     put("web.properties", "pool=1\nspare=3");
     awaitResults("overridden");
-    ok("config", "delete", "application.properties");
+    ok("config", "delete", "application.properties", "--allow", "drop");
     awaitResults("needs-restart");
 
     file("exit", "");

@@ -231,6 +231,11 @@ class ReaderHarmsTest {
     runOnce(CART);
     assertHarms("", submit(put("till.json", "[1]")));
     assertHarms("break", submit(put("cart.json", "[1]")));
+
+    // A client that only reads once, such as curl, leaves no record of its form.
+    fixture.put("gate.yml", "a: 1");
+    assertHarms("break", submit(put("gate.json", "[1]"), put("gate.yml", "muster.include: no.yml")));
+    assertHarms("", submit(put("gate.json", "[1]")));
   }
 
   @Test

@@ -119,7 +119,7 @@ public record Operator(URI uri, String namespace) {
     String target = "namespaces/" + namespace + path;
     var response = new Curl(uri).send(method, target, body);
     if (response.body().contains("harmful-change")) {
-      String allowed = target + (path.contains("?") ? "&" : "?") + "allow=break,empty";
+      String allowed = target + (path.contains("?") ? "&" : "?") + "allow=break,drop,empty";
       response = new Curl(uri).send(method, allowed, body);
     }
 

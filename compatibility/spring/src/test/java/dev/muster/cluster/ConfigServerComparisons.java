@@ -77,6 +77,8 @@ interface ConfigServerComparisons {
     var repository = new RandomRepository(seed, encrypted);
     for (int round = 0; round < 2; round++) {
       configServer.push("random", repository.files());
+      // Muster refuses a new file that an existing one hides, but accepts both together.
+      muster.mirror("random", Map.of("note.txt", "between the rounds"));
       muster.mirror("random", repository.files());
       for (int request = 0; request < 3; request++) {
         String app = repository.application();

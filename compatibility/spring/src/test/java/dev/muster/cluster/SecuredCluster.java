@@ -95,7 +95,7 @@ final class SecuredCluster implements AutoCloseable {
                     .resolve(
                         "/api/v1/namespaces/"
                             + namespace
-                            + "/import?mode=mirror&invalid=keep&allow=delete"))
+                            + "/import?mode=mirror&invalid=keep&allow=break,drop,empty,delete"))
             .header("Authorization", "Bearer " + adminToken)
             .header("Content-Type", "application/zip")
             .timeout(TIMEOUT)

@@ -105,7 +105,7 @@ class ShopIT {
     }
 
     for (String item : TextJourney.ITEMS.subList(0, 2)) {
-      shop.muster().delete("/configs/" + item).then().statusCode(200);
+      shop.muster().delete("/configs/" + item + "?allow=drop").then().statusCode(200);
     }
     awaitCurrency("EUR");
   }
@@ -175,7 +175,7 @@ class ShopIT {
             .body("instances.reason", everyItem(equalTo("Not ready: maintenance"))));
     eventually(() -> orderTea(1).statusCode(greaterThanOrEqualTo(500)));
 
-    shop.muster().delete("/configs/catalog-prod.yml").then().statusCode(200);
+    shop.muster().delete("/configs/catalog-prod.yml?allow=drop").then().statusCode(200);
     eventually(() ->
         shop.muster().get(CATALOGS).then().body("instances.health", everyItem(equalTo("passing"))));
     eventually(() -> orderTea(1).statusCode(200));

@@ -121,8 +121,8 @@ class FileFormatsTest {
     put("/configs/a.properties", LATIN, "a=1").statusCode(201);
     put("/properties/a.properties?key=a", "成都").statusCode(200);
     get("/configs/a.properties").body(equalTo("a=\\u6210\\u90FD"));
-    put("/configs/a.yml", LATIN, "a: 1").statusCode(201);
-    put("/properties/a.yml?key=a", "成都").body("code", equalTo("inapplicable-change"));
+    put("/configs/b.yml", LATIN, "a: 1").statusCode(201);
+put("/properties/b.yml?key=a", "成都").body("code", equalTo("inapplicable-change"));
   }
 
   @Test

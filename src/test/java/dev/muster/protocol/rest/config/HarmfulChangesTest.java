@@ -138,11 +138,11 @@ class HarmfulChangesTest extends EffectiveConfigTestBase {
 
   @Test
   void nullIsNothingButANewEmptyFileIsNoHarm() {
-    put("flags.json", "{\"a\": 1}");
-    assertRefused(send("PATCH", "configs/flags.json", "null"), "empty");
-    assertRefused(send("PUT", "configs/flags.json", "null\n"), "empty");
-    assertRefused(send("PUT", "configs/flags.json", "{}"), "empty");
-    send("PATCH", "configs/flags.json", "{\"a\": null}").statusCode(200);
+    put("web/flags.json", "{\"a\": 1}");
+    assertRefused(send("PATCH", "configs/web/flags.json", "null"), "empty");
+    assertRefused(send("PUT", "configs/web/flags.json", "null\n"), "empty");
+    assertRefused(send("PUT", "configs/web/flags.json", "{}"), "empty");
+    send("PATCH", "configs/web/flags.json", "{\"a\": null}").statusCode(200);
     send("PUT", "configs/notes.txt", "").statusCode(201);
     send("PUT", "configs/notes.txt", "\n").statusCode(200);
   }

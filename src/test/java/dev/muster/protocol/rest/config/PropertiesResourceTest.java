@@ -80,11 +80,11 @@ class PropertiesResourceTest {
         .then()
         .body("value", equalTo("größer"))
         .body("line", equalTo(5));
-    publish(namespace, "app.yaml", "# one\na: 1 # first\nb: two\n");
-    put(namespace, "app.yaml", "a", "2").statusCode(200);
-    put(namespace, "app.yaml", "c.d", "new").statusCode(200);
+    publish(namespace, "web.yaml", "# one\na: 1 # first\nb: two\n");
+    put(namespace, "web.yaml", "a", "2").statusCode(200);
+    put(namespace, "web.yaml", "c.d", "new").statusCode(200);
     given()
-        .get(Http.itemPath(namespace, "app.yaml"))
+        .get(Http.itemPath(namespace, "web.yaml"))
         .then()
         .body(equalTo("# one\na: 2 # first\nb: two\nc:\n  d: new\n"));
   }

@@ -44,7 +44,7 @@ class CanaryDeliveryTest extends EffectiveConfigTestBase {
     given()
         .contentType("text/plain; charset=utf-8")
         .body(content)
-        .put(url("rollouts") + "?clients=canary")
+        .put(url("rollouts") + "?clients=canary&allow=break")
         .then()
         .statusCode(201);
   }

@@ -144,7 +144,7 @@ class EffectivePollsTest extends EffectiveConfigTestBase {
     String etag = get("x", "").extract().header("ETag");
     CompletableFuture<HttpResponse<String>> poll = poll("x", "", etag);
     awaitWaitingCalls(1);
-    put("application.yaml", "muster.include: none.yaml");
+    put("application.yaml?allow=break", "muster.include: none.yaml");
     HttpResponse<String> response = awaitResponse(poll);
     assertEquals(422, response.statusCode());
     assertTrue(response.body().contains("unknown-include"), response.body());

@@ -153,7 +153,7 @@ class EffectiveResourceTest extends EffectiveConfigTestBase {
         .body("layers[0].why", equalTo("include of checkout/application.yaml line 2"))
         .body("properties.key", contains("db.url", "db.user"))
         .body("properties.value", contains("two", "own"));
-    given().delete(Http.itemPath(namespace, "shared/more.yaml")).then().statusCode(200);
+    given().delete(Http.itemPath(namespace, "shared/more.yaml?allow=break")).then().statusCode(200);
     get("checkout", "")
         .statusCode(422)
         .body("code", equalTo("unknown-include"))
@@ -197,7 +197,7 @@ class EffectiveResourceTest extends EffectiveConfigTestBase {
     get("x", "?resolve=false")
         .body("properties[1].value", equalTo("jdbc:${host}:${port:5432}/${HOME}"))
         .body("unresolved", empty());
-    put("x/application.properties", "host=${url}");
+    put("x/application.properties?allow=break", "host=${url}");
     get("x", "")
         .statusCode(422)
         .body("code", equalTo("reference-cycle"))
@@ -234,8 +234,8 @@ class EffectiveResourceTest extends EffectiveConfigTestBase {
 
   @Test
   void theCaseOfAnExtensionDoesNotMatter() {
-    put("pay.yaml", "a: 1");
     put("pay.YAML", "a: 2");
+put("pay.yaml", "a: 1");
     put("pay.Properties", "b=1");
     put("pay-prod.YML", "c: 1");
     for (String query : List.of("?profile=prod", "?profile=prod&as=spring")) {

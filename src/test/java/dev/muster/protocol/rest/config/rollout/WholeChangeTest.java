@@ -44,7 +44,7 @@ class WholeChangeTest {
         .config(Http.EXACT_CONTENT_TYPE)
         .contentType("application/octet-stream")
         .body(files)
-        .post(url + "/import?mode=mirror&steps=1:1h,100")
+        .post(url + "/import?mode=mirror&steps=1:1h,100&allow=break")
         .then()
         .statusCode(202)
         .body("skipped", empty());
