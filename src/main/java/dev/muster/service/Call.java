@@ -438,7 +438,8 @@ public final class Call {
 
   /** Returns the validated author and message for a release. */
   public Publication publication() {
-    return new Publication(author(), options.message(), options.skipsBake(), options.allowed()).validated();
+    return new Publication(author(), options.message(), options.skipsBake(), options.allowed())
+        .validated();
   }
 
   /** Creates a record for the replicated audit trail, and adds its details to the audit event. */

@@ -348,7 +348,9 @@ class KubernetesBridgeIT {
     for (String name : List.of("a-frozen", "foreign", "misspelt", "taken", "till")) {
       api.send("DELETE", CORE + "configmaps/" + name, "");
     }
-    CLIENT.delete(muster.uri(), NAMESPACE + "/configs/application.yaml?allow=drop").expect(200, 204);
+    CLIENT
+        .delete(muster.uri(), NAMESPACE + "/configs/application.yaml?allow=drop")
+        .expect(200, 204);
   }
 
   @Test

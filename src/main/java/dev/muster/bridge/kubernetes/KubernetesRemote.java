@@ -235,9 +235,9 @@ final class KubernetesRemote implements RemotePlatform {
       hasBacklog = !bound.isComplete();
     }
     if (seen.error == null) {
- recordFilled(context, bridge);
- }
- ConfigFiller.Outcome filled = filler.update(context, bridge, seen.objects);
+      recordFilled(context, bridge);
+    }
+    ConfigFiller.Outcome filled = filler.update(context, bridge, seen.objects);
     problems.addAll(filled.problems());
     return new Reconciled(
         new Listing(imports, listing.problems()),

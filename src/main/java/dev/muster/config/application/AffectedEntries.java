@@ -22,8 +22,7 @@ record AffectedEntries(
     Footprint write = Footprint.ofItems(change.items());
     SortedMap<String, IndexedApplication> found = new TreeMap<>();
     for (ApplicationIndex index : List.of(before, after)) {
-      index.affectedBy(write)
-          .forEach(entry -> found.put(entry.name(), entry));
+      index.affectedBy(write).forEach(entry -> found.put(entry.name(), entry));
     }
     found.replaceAll((name, entry) ->
         before

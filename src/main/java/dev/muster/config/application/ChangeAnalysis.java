@@ -44,8 +44,8 @@ import org.jspecify.annotations.Nullable;
  * a worker thread.
  *
  * <p>A secret counts as empty, so that no result depends on its content, except for an env file
- * that the caller passes in. A limit on work can end the analysis early, so a caller must consult {@link #isComplete}
- * before it relies on a result.
+ * that the caller passes in. A limit on work can end the analysis early, so a caller must consult
+ * {@link #isComplete} before it relies on a result.
  */
 public final class ChangeAnalysis {
   /** What a caller tells the user unless the analysis {@link #isComplete}. */
@@ -175,8 +175,8 @@ public final class ChangeAnalysis {
   }
 
   /**
-   * Returns whether an application exists already, and has a file of its own after the change. A new
-   * one does not count, because any file such as a template looks like one.
+   * Returns whether an application exists already, and has a file of its own after the change. A
+   * new one does not count, because any file such as a template looks like one.
    */
   public boolean keepsOwnFiles(Candidate candidate) {
     Application now = affected().index().find(candidate.application().name());
@@ -243,7 +243,8 @@ public final class ChangeAnalysis {
     Map<String, Failure> found = new LinkedHashMap<>();
     // After an edit that could not be applied, its item would look missing.
     for (Candidate candidate : change.isApplied() ? candidates() : List.<Candidate>of()) {
-      for (ClientSpec each : keepsOwnFiles(candidate) ? candidate.configurations() : List.<ClientSpec>of()) {
+      for (ClientSpec each :
+          keepsOwnFiles(candidate) ? candidate.configurations() : List.<ClientSpec>of()) {
         if (found.size() == EffectiveLimits.WARNINGS_MAX || !budget.trySearch()) {
           return List.copyOf(found.values());
         }
@@ -253,7 +254,8 @@ public final class ChangeAnalysis {
         // A label that one of the client's repositories no longer has is meant to get a 404.
         if (error != null
             && error.code() != ErrorCode.NOT_FOUND
-            && new Side(change.before(), client, Map.of(), items).check() == null && isEdited(items)) {
+            && new Side(change.before(), client, Map.of(), items).check() == null
+            && isEdited(items)) {
           found.putIfAbsent(error.detail(), new Failure(client, error, items));
         }
       }
@@ -353,11 +355,7 @@ public final class ChangeAnalysis {
      *
      * @param edited the edited secrets that do not count as empty
      */
-    Side(
-        State state,
-        ClientSpec client,
-        Map<String, ParsedItem> edited,
-        Set<String> items) {
+    Side(State state, ClientSpec client, Map<String, ParsedItem> edited, Set<String> items) {
       this.items = items;
       ParsedItemCache.Reader reader =
           (item, node) ->

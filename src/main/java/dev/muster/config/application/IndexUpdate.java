@@ -47,7 +47,7 @@ final class IndexUpdate {
       ApplicationNames names,
       Map<String, List<String>> ownItems,
       ScannedApplications scanned,
- SortedMap<String, IndexedApplication> applications,
+      SortedMap<String, IndexedApplication> applications,
       boolean lacksApplications) {}
 
   /** With more changed items, scanning an application costs less than comparing outlines. */
@@ -112,7 +112,9 @@ final class IndexUpdate {
             layout,
             namingFiles(base, layout),
             base != null && hasSameReaders ? base.names.recorded() : recorded(),
-            Objects.requireNonNull(scanned.byName().get(LayerName.DEFAULTS)).application().profiles());
+            Objects.requireNonNull(scanned.byName().get(LayerName.DEFAULTS))
+                .application()
+                .profiles());
     boolean hasSameNames = base != null && base.names.equals(names);
     Map<String, List<String>> ownItems =
         base != null && hasSameNames ? base.ownItems : names.ownItems();
@@ -129,7 +131,10 @@ final class IndexUpdate {
         all.removeLast();
       }
       for (String name : scanned.byName().keySet()) {
-        scanned = all.contains(name) || name.equals(LayerName.DEFAULTS) ? scanned : scanned.with(name, null);
+        scanned =
+            all.contains(name) || name.equals(LayerName.DEFAULTS)
+                ? scanned
+                : scanned.with(name, null);
       }
       visited = all;
     }
@@ -153,11 +158,14 @@ final class IndexUpdate {
   /** Returns the applications that have registered, or have read their configuration. */
   private Set<String> recorded() {
     Set<String> names = new HashSet<>(registered);
-    state.tree().children(ObservedRead.path(namespace)).forEach((segment, node) -> {
-      if (!node.children().isEmpty()) {
-        names.add(Segments.decode(segment));
-      }
-    });
+    state
+        .tree()
+        .children(ObservedRead.path(namespace))
+        .forEach((segment, node) -> {
+          if (!node.children().isEmpty()) {
+            names.add(Segments.decode(segment));
+          }
+        });
     return names;
   }
 
@@ -248,7 +256,9 @@ final class IndexUpdate {
       if (node == null) {
         files = files.minus(item);
       } else if (ApplicationNames.mayNameApplication(layout.pathOf(item))) {
-        Boolean isData = LayerName.extensionOf(item).equals("json") && budget.read(rules, item, node).error() != null;
+        Boolean isData =
+            LayerName.extensionOf(item).equals("json")
+                && budget.read(rules, item, node).error() != null;
         files = isData.equals(files.get(item)) ? files : files.plus(item, isData);
       }
     }

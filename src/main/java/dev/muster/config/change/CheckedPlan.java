@@ -96,12 +96,13 @@ public final class CheckedPlan {
       return false;
     }
     return step.action() == Plan.Action.UNCHANGED
-        || (HiddenWrites.winnersOver(plan, step).isEmpty() && HarmlessWrites.isHarmless(
-            plan.state(),
-            plan.namespace(),
-            step.item(),
-            step.before(),
-            after == null ? null : after.toNode()));
+        || (HiddenWrites.winnersOver(plan, step).isEmpty()
+            && HarmlessWrites.isHarmless(
+                plan.state(),
+                plan.namespace(),
+                step.item(),
+                step.before(),
+                after == null ? null : after.toNode()));
   }
 
   private static CheckedPlan refuseHarms(Plan plan, boolean analyzes) {

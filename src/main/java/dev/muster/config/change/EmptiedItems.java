@@ -42,15 +42,16 @@ final class EmptiedItems {
       return !isNothing(item, before);
     }
     // A secret counts as having keys, so that the verdict tells nothing about its content.
-    return keys == 0
-        && (before.isEncrypted() || keyCount(plan, step, before) > 0);
+    return keys == 0 && (before.isEncrypted() || keyCount(plan, step, before) > 0);
   }
 
   private static boolean isNothing(String item, Content content) {
     return !content.isEncrypted() && (content.isBlank() || isNull(item, content));
   }
 
-  /** For a missing key, tools such as jq print "null", which as a merge patch replaces everything. */
+  /**
+   * For a missing key, tools such as jq print "null", which as a merge patch replaces everything.
+   */
   private static boolean isNull(String item, Content content) {
     return content.data().length() <= "null\r\n".length()
         && Objects.requireNonNullElse(content.text(), "").strip().equals("null")
@@ -59,7 +60,7 @@ final class EmptiedItems {
 
   /** Returns -1 for content that is no mapping of keys to values, such as a text or a list. */
   private static long keyCount(Plan plan, Step step, Content content) {
- String item = step.item();
+    String item = step.item();
     boolean isEnvFile = EnvFileReaders.isEnvFile(plan.state(), plan.namespace(), item);
     if (!isEnvFile && !content.requiredFormat(item).isStructured()) {
       return -1;

@@ -18,8 +18,8 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Refuses a new {@code cart.yaml} that sets a key in vain, because {@code cart.yml} exists and wins.
- * A copy with the same values is the first step in changing an extension, and passes.
+ * Refuses a new {@code cart.yaml} that sets a key in vain, because {@code cart.yml} exists and
+ * wins. A copy with the same values is the first step in changing an extension, and passes.
  */
 final class HiddenWrites {
   private HiddenWrites() {}
@@ -61,12 +61,14 @@ final class HiddenWrites {
     ParsedItem winning = ParsedItemCache.SHARED.peekOrParse(winner, node);
     for (Section section : ParsedItemCache.SHARED.parse(step.item(), content).sections()) {
       Map<String, Property> hiding = winning.propertiesUnder(section.condition());
-      section.properties().forEach((key, property) -> {
-        Property other = hiding.get(key);
-        if (other != null && !other.value().equals(property.value())) {
-          throw refusal(step.item(), winner);
-        }
-      });
+      section
+          .properties()
+          .forEach((key, property) -> {
+            Property other = hiding.get(key);
+            if (other != null && !other.value().equals(property.value())) {
+              throw refusal(step.item(), winner);
+            }
+          });
     }
   }
 

@@ -246,8 +246,14 @@ public final class Plan {
   public Plan pinnedChanges() {
     // A step that leaves its item as it is may still end the item's rollout.
     boolean endsRollouts = endsRollouts();
-    Plan pinned = withSteps( steps.stream() .filter(step -> step.action != Action.UNCHANGED || (endsRollouts && Rollouts.find(state, namespace(), step.item()) != null))
-            .map(Step::pinned) .toList());
+    Plan pinned =
+        withSteps(
+            steps.stream()
+                .filter(step ->
+                    step.action != Action.UNCHANGED
+                        || (endsRollouts && Rollouts.find(state, namespace(), step.item()) != null))
+                .map(Step::pinned)
+                .toList());
     pinned.impact = impact();
     return pinned;
   }

@@ -130,7 +130,12 @@ public class RolloutWriter {
           Preconditions.checkRollout(precondition, item, rollout);
           var effect = rollout == null ? WriteResult.Effect.CREATED : WriteResult.Effect.REPLACED;
           PlannedWrite write =
-              CheckedPlan.forPublication(planner.plan(state, changeSet.withRule(_ -> overwrites(rollout, publication, precondition)))) .toWrite() .withResult(done -> PlannedWrite.written(done, effect, 0, true));
+              CheckedPlan.forPublication(
+                      planner.plan(
+                          state,
+                          changeSet.withRule(_ -> overwrites(rollout, publication, precondition))))
+                  .toWrite()
+                  .withResult(done -> PlannedWrite.written(done, effect, 0, true));
           return reportingHalt(write, namespace, item, rollout, plan);
         });
   }

@@ -37,7 +37,8 @@ final class Drops {
     }
     Set<String> lost = before.layerItems();
     lost.removeAll(after.layerItems());
-    if (!Collections.disjoint(lost, deleted) && before.config().losesValueOf(lost, after.config())) {
+    if (!Collections.disjoint(lost, deleted)
+        && before.config().losesValueOf(lost, after.config())) {
       lost.stream().filter(deleted::contains).forEach(missed::add);
       applications.add(client.app());
     }

@@ -19,8 +19,7 @@ public final class HarmlessWrites {
 
   /**
    * Returns whether a write obviously neither breaks a running process nor takes a key from it, and
-   * leaves a layer with keys.
-   * Fast enough for an event loop.
+   * leaves a layer with keys. Fast enough for an event loop.
    *
    * @param before null if the item is new
    * @param after null for a deletion
@@ -28,8 +27,8 @@ public final class HarmlessWrites {
   public static boolean isHarmless(
       State state, String namespace, String item, @Nullable Node before, @Nullable Node after) {
     boolean isInert =
- after == null ? isInertDeletion(state, namespace, item) : isInert(item, after);
- if (!isInert || !Processes.areAllRecorded(state)) {
+        after == null ? isInertDeletion(state, namespace, item) : isInert(item, after);
+    if (!isInert || !Processes.areAllRecorded(state)) {
       return false;
     }
     if (state.tree().find(NamespaceNodes.processes(namespace)) == null) {
@@ -50,11 +49,10 @@ public final class HarmlessWrites {
     if (content == null) {
       return isInertDeletion(state, namespace, edit.item());
     }
-    
+
     return edit.writesSecret()
         ? !mayBeLayer(edit.item(), content)
-        : isInert(
-            edit.item(), content.toNode());
+        : isInert(edit.item(), content.toNode());
   }
 
   /** Returns whether a version is no layer, or a small one that has keys with literal values. */

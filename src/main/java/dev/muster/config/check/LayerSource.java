@@ -107,7 +107,8 @@ final class LayerSource {
             client.envFiles().contains(item)),
         first -> {
           Preview.Edit planned = plannedSecrets.get(item);
- Content stored = planned == null ? Content.of(node) : Objects.requireNonNull(planned.content());
+          Content stored =
+              planned == null ? Content.of(node) : Objects.requireNonNull(planned.content());
           Content plain =
               stored.isEncrypted()
                   ? stored.withData(secrets.decrypt(state, namespace, item, stored.data()), false)
@@ -115,7 +116,7 @@ final class LayerSource {
           ParsedItem parsed =
               budget.parsed(ParsedItemCache.SHARED.forClient(client).parse(item, plain));
           String standIn = standIns.apply(item);
- return standIn == null ? parsed : withoutValues(parsed, standIn);
+          return standIn == null ? parsed : withoutValues(parsed, standIn);
         });
   }
 
@@ -123,8 +124,8 @@ final class LayerSource {
     List<Section> sections = new ArrayList<>();
     for (Section section : secret.sections()) {
       Map<String, Property> properties = new LinkedHashMap<>(section.properties());
-      properties.replaceAll(
-          (key, property) -> Outline.selectsLayers(key) ? property : onlyReferences(property, standIn));
+      properties.replaceAll((key, property) ->
+          Outline.selectsLayers(key) ? property : onlyReferences(property, standIn));
       sections.add(
           new Section(section.activation(), section.prefix(), properties, section.includes()));
     }

@@ -83,7 +83,7 @@ final class Lockouts {
     return HarmFinding.of(
             Harm.BREAK,
             "After the change to {items}, running processes of {applications} may not read their configuration.",
-             impact.edits.stream().map(Preview.Edit::item).toList(),
+            impact.edits.stream().map(Preview.Edit::item).toList(),
             List.of(application))
         .withCause(cause, reader -> reader.showsCredentials(application));
   }

@@ -93,7 +93,9 @@ public record LostKeys(Set<Loss> found, boolean isComplete) {
     if (shrinkage.isOpaque() || !keys.isEmpty() || !emptied.isEmpty()) {
       ProcessIndex.of(impact.state, impact.namespace).running(Set.of(item), Set.of()).stream()
           .filter(process ->
-              process.readings().anyMatch(at -> !at.isEffective() && at.revisions().containsKey(item)))
+              process
+                  .readings()
+                  .anyMatch(at -> !at.isEffective() && at.revisions().containsKey(item)))
           .map(process -> Objects.requireNonNullElse(process.application(), ""))
           .forEach(name -> found.add(new Loss(name, List.of(), keys, emptied, null, Set.of(item))));
     }
@@ -151,5 +153,4 @@ public record LostKeys(Set<Loss> found, boolean isComplete) {
   private static List<String> withoutLaterElements(Stream<String> keys) {
     return keys.filter(LATER_ELEMENT.asMatchPredicate().negate()).toList();
   }
-
-  }
+}

@@ -126,13 +126,15 @@ final class ReaderCheck {
 
   /**
    * Returns whether nothing shows how an application is read, and the change adds a file that it
-   * never gets if it is a client of Config Server, such as {@code till.json} beside {@code till.yml}.
+   * never gets if it is a client of Config Server, such as {@code till.json} beside {@code
+   * till.yml}.
    */
   private boolean mayIgnoreNewFile(Application application) {
     return application.loader() == Application.Loader.UNKNOWN
         && application.items().stream().anyMatch(LayerName::isSpring)
         && application.files().stream()
-            .filter(file -> !LayerName.isSpring(file) && LayerName.isNamedAfter(file, application.name()))
+            .filter(file ->
+                !LayerName.isSpring(file) && LayerName.isNamedAfter(file, application.name()))
             .anyMatch(file -> Configs.find(impact.state, impact.namespace, file) == null);
   }
 

@@ -25,8 +25,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The effective configurations that running processes read or bridges fill, by the names that they depend on. With
- * it, a check loads only the configurations that a change can concern. Immutable.
+ * The effective configurations that running processes read or bridges fill, by the names that they
+ * depend on. With it, a check loads only the configurations that a change can concern. Immutable.
  *
  * <p>A process's record says which configuration it requests. Its files are searched for here,
  * because the record lags behind a new include. Each index derives from the namespace's previous
@@ -63,16 +63,16 @@ final class RunningReads {
       State state,
       String namespace,
       Map<String, Long> canaries,
- Set<ClientSpec> filled,
- ProcessIndex processes,
+      Set<ClientSpec> filled,
+      ProcessIndex processes,
       ClientIndex<ClientSpec> clients,
       SearchIndex searches) {
     this.namespace = namespace;
     this.items = state.tree().find(NamespaceNodes.configs(namespace));
     this.rollouts = state.tree().find(Rollouts.path(namespace));
     this.bridges = state.tree().find(NamespaceNodes.bridges(namespace));
- this.canaries = canaries;
- this.filled = filled;
+    this.canaries = canaries;
+    this.filled = filled;
     this.processes = processes;
     this.clients = clients;
     this.searches = searches;
@@ -86,7 +86,13 @@ final class RunningReads {
       var clients = new ClientIndex<ClientSpec>(process -> requestsOf(process, namespace));
       earlier =
           new RunningReads(
-              source.state, namespace, Map.of(), Set.of(), ProcessIndex.EMPTY, clients, SearchIndex.EMPTY);
+              source.state,
+              namespace,
+              Map.of(),
+              Set.of(),
+              ProcessIndex.EMPTY,
+              clients,
+              SearchIndex.EMPTY);
     }
     RunningReads current = earlier.updated(source);
     if (key != null && current != null) {
@@ -104,7 +110,7 @@ final class RunningReads {
         || earlier == null
         || !earlier.processes.isOf(state, namespace)
         || earlier.rollouts != state.tree().find(Rollouts.path(namespace))
- || earlier.bridges != state.tree().find(NamespaceNodes.bridges(namespace))) {
+        || earlier.bridges != state.tree().find(NamespaceNodes.bridges(namespace))) {
       return null;
     }
     List<ItemWrite> writes = earlier.writesUntil(state, INLINE_WRITES_MAX + 1);
@@ -116,7 +122,8 @@ final class RunningReads {
         new RunningReads(
             state,
             namespace,
-            earlier.canaries, earlier.filled,
+            earlier.canaries,
+            earlier.filled,
             earlier.processes,
             earlier.clients,
             earlier.searches);
@@ -158,7 +165,7 @@ final class RunningReads {
           .forEach(process -> requestsOf(process, namespace).forEach(stale::add));
     }
     ClientIndex<ClientSpec> requested = running;
-    Set<ClientSpec> filledNow =FilledObjects.in(state, namespace);
+    Set<ClientSpec> filledNow = FilledObjects.in(state, namespace);
     stale.addAll(filled);
     stale.addAll(filledNow);
     Predicate<ClientSpec> isRead =

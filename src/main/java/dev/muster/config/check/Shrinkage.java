@@ -66,7 +66,8 @@ record Shrinkage(
    * Compares two versions of a {@code .env} file. Returns null after a syntax error, or for a
    * secret that has not been revealed.
    */
-  private static @Nullable Shrinkage ofEnvFile(Node node, Preview.Edit edit, RevealedEnvFiles revealed) {
+  private static @Nullable Shrinkage ofEnvFile(
+      Node node, Preview.Edit edit, RevealedEnvFiles revealed) {
     ParsedItem before = revealed.before().get(edit.item());
     ParsedItem after = revealed.after().get(edit.item());
     if (before == null || after == null) {

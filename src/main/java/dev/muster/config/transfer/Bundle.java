@@ -133,7 +133,10 @@ public record Bundle(
   /** Returns the names of a namespace's secrets. */
   public static SortedSet<String> secretsOf(State state, String namespace) {
     SortedSet<String> names = new TreeSet<>();
-    addSecrets(LabelView.of(state, namespace).tree().children(NamespaceNodes.configs(namespace)), "", names);
+    addSecrets(
+        LabelView.of(state, namespace).tree().children(NamespaceNodes.configs(namespace)),
+        "",
+        names);
     return names;
   }
 

@@ -180,7 +180,9 @@ public class PublishService {
     if (call.options().endsRollouts()) {
       writer = writer.with(changeSet -> changeSet.withEndsRollouts(true));
     }
-    return call.options().skipsCanary() ? writer : writer.withPolicy(RequiredCanary::checkDirectWrite);
+    return call.options().skipsCanary()
+        ? writer
+        : writer.withPolicy(RequiredCanary::checkDirectWrite);
   }
 
   private static DirectChanges revealing(Call call, ItemKey key, DirectChanges writer) {

@@ -35,12 +35,11 @@ public class PublishWarnings {
   private static final String BUSY =
       "This node was too busy to look for keys that running processes lose.";
 
-  
   private final TextCipher cipher;
   private final SecretEnvFiles envFiles;
 
   PublishWarnings(TextCipher cipher, SecretEnvFiles envFiles) {
-    
+
     this.cipher = cipher;
     this.envFiles = envFiles;
   }
@@ -50,7 +49,9 @@ public class PublishWarnings {
     Plan plan = checked.plan();
     List<String> effects =
         checked.wasAnalyzed()
-            ? AnalysisPermits.tryRun(WAIT_MAX, () -> ofReaders(call, plan, !plan.impact().isInert())).orElse(List.of(BUSY))
+            ? AnalysisPermits.tryRun(
+                    WAIT_MAX, () -> ofReaders(call, plan, !plan.impact().isInert()))
+                .orElse(List.of(BUSY))
             : List.of();
     return concat(effects, ofContents(call, plan));
   }

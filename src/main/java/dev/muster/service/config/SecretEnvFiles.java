@@ -29,10 +29,9 @@ public class SecretEnvFiles {
   }
 
   /** Returns the edited secret env files that the caller may reveal. Call it on a worker. */
-  public RevealedEnvFiles reveal(
-      Call call, Plan plan) {
- State before = plan.state();
- String namespace = plan.namespace();
+  public RevealedEnvFiles reveal(Call call, Plan plan) {
+    State before = plan.state();
+    String namespace = plan.namespace();
     Map<String, ParsedItem> oldFiles = new HashMap<>();
     Map<String, ParsedItem> newFiles = new HashMap<>();
     for (Preview.Edit edit : plan.impact().edits()) {

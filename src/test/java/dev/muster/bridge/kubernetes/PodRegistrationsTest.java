@@ -74,7 +74,9 @@ class PodRegistrationsTest extends BridgeFixture {
                 .formatted(
                     request.contains("/pods")
                         ? pods
-                        : request.contains("/services") ? services : request.contains("/configmaps") ? configMaps : slices));
+                        : request.contains("/services")
+                            ? services
+                            : request.contains("/configmaps") ? configMaps : slices));
     var configs = new EffectiveConfigs(new Secrets(TestMasterKeys.of("a")));
     RemoteServer server = RemoteServer.withToken(api.http, api.url(), "");
     connector =

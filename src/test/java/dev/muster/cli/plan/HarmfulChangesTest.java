@@ -124,7 +124,6 @@ class HarmfulChangesTest extends CliFixture {
         "rollout start pay.yaml DIR/pay.yaml --percent 5",
         "apply DIR",
         "apply DIR --steps 10:1h,100",
-        
         "promote --from OTHER pay.yaml"
       })
   void everyWayInPassesTheOption(String template) throws IOException {

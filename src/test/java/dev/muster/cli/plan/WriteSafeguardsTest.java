@@ -163,7 +163,8 @@ class WriteSafeguardsTest extends CliFixture {
     put("site.txt", "hello");
     start("one", "/configs/rules.json");
     start("two", "/configs/site.txt");
-    assertEquals(List.of("Running processes lose the key a."), warnings(put("rules.json", "{\"b\": 1}")));
+    assertEquals(
+        List.of("Running processes lose the key a."), warnings(put("rules.json", "{\"b\": 1}")));
     assertEquals(List.of(), warnings(put("site.txt", "bye")));
     assertEquals(
         List.of("Running processes lose all of site.txt."),
@@ -174,7 +175,6 @@ class WriteSafeguardsTest extends CliFixture {
   @ValueSource(
       strings = {
         "config put till.yml DIR/till.yml",
-        
         "apply DIR",
         "rollback --app till --to EMPTY",
         "rollout start till.yml DIR/till.yml --percent 5"

@@ -71,7 +71,7 @@ class BreakCheckTest {
 
   @Test
   void aConfigurationThatStaysBrokenIsNoHarm() {
- fixture.put("shared/db.yaml", "host: db1");
+    fixture.put("shared/db.yaml", "host: db1");
     fixture.put("cart.yaml", "muster.include: [shared/db.yaml, missing.yaml]");
     fixture.run(CART);
     assertPasses(fixture.delete("shared/db.yaml"));
@@ -164,7 +164,10 @@ class BreakCheckTest {
     assertEquals(List.of(Set.of("cart")), brokenBy(impact));
     assertEquals(
         List.of("cart"),
-        impact.applications().mayReadThroughSecrets((client, item) -> item.equals("cart.yaml")).stream()
+        impact
+            .applications()
+            .mayReadThroughSecrets((client, item) -> item.equals("cart.yaml"))
+            .stream()
             .map(candidate -> candidate.application().name())
             .toList());
   }
@@ -307,7 +310,7 @@ class BreakCheckTest {
   void withoutRoomForRecordsEveryKnownApplicationCountsAsRunning() {
     fixture.put("shared/db.yaml", "host: db1");
     fixture.put("cart.yaml", "muster.include: shared/db.yaml");
- var filler =
+    var filler =
         new Change.Put(
             NamespaceNodes.PROCESSES.child("other"),
             Bytes.wrap(new byte[900_000]),
@@ -336,7 +339,8 @@ class BreakCheckTest {
     List<ClientSpec> clients =
         IntStream.range(0, 400).mapToObj(i -> ClientSpec.of("n", "app" + i, List.of())).toList();
     clients.forEach(client -> fixture.put(client.app() + ".yaml", "a: 1"));
-    var edit = new Preview.Edit("application.yaml", content("application.yaml", "k0: b\n" + doubling));
+    var edit =
+        new Preview.Edit("application.yaml", content("application.yaml", "k0: b\n" + doubling));
 
     ChangeImpact onStopped = impactOf(edit, item -> item);
     assertEquals(List.of(), onStopped.harms(Set.of(), false));

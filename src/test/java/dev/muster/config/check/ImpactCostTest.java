@@ -78,7 +78,8 @@ class ImpactCostTest {
     }
   }
 
-  private static Map<String, Set<String>> run(Operation operation, CheckFixture fixture, long point) {
+  private static Map<String, Set<String>> run(
+      Operation operation, CheckFixture fixture, long point) {
     State state = fixture.store.local();
     return switch (operation) {
       case ROLLBACK ->
@@ -87,7 +88,8 @@ class ImpactCostTest {
               new Rollback(state, "n").to(Point.ofRevision(point), "app7", true),
               RollbackHarms.toPoint("app7"));
       case PROMOTION -> {
-        var edit = ItemEdits.put(content(ITEM, "url: ${host}"), MetadataChange.NONE, Validation.STRICT);
+        var edit =
+            ItemEdits.put(content(ITEM, "url: ${host}"), MetadataChange.NONE, Validation.STRICT);
         yield examine(
             fixture,
             List.of(new ItemChange(ITEM, edit)),
@@ -107,7 +109,8 @@ class ImpactCostTest {
     assertEquals(Set.of(), LostKeys.of(plan.impact(), RevealedEnvFiles.NONE).found());
     assertEquals(Set.of(), plan.isRollback() ? PastStates.mixedBy(plan) : Set.of());
     var search =
-        new ImpactSearch(state, "n", plan.impact().applications(), RevealedEnvFiles.NONE, at -> true);
+        new ImpactSearch(
+            state, "n", plan.impact().applications(), RevealedEnvFiles.NONE, at -> true);
     assertEquals(1, search.run().applications().size());
     return PlanReaders.of(plan).readers();
   }

@@ -178,7 +178,8 @@ class RandomChangesTest {
         assertSame(before.tree().root(), fixture.store.local().tree().root(), "seed " + seed);
         if (random.nextInt(3) == 0) {
           assertNull(errorOf(change, publication.allowing(Set.of(Harm.BREAK))), "seed " + seed);
-          assertNotEquals(Set.of(), brokenSince(before, POSSIBLE), "Seed " + seed + " was refused in vain");
+          assertNotEquals(
+              Set.of(), brokenSince(before, POSSIBLE), "Seed " + seed + " was refused in vain");
         }
       }
     }
@@ -270,7 +271,7 @@ class RandomChangesTest {
     }
 
     private Set<ClientSpec> brokenSince(State before, Set<ClientSpec> clients) {
- return clients.stream()
+      return clients.stream()
           .filter(client -> !loads(fixture.store.local(), client) && loads(before, client))
           .collect(Collectors.toSet());
     }

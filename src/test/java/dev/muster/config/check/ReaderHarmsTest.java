@@ -126,7 +126,8 @@ class ReaderHarmsTest {
             put("settings/cart-prod.yaml", "db: prod")));
 
     Function<Harm, WriteResult> allowing =
-        harm -> fixture.items.delete("n", "cart-prod.yaml", ANYONE.allowing(Set.of(harm)), NONE).join();
+        harm ->
+            fixture.items.delete("n", "cart-prod.yaml", ANYONE.allowing(Set.of(harm)), NONE).join();
     assertHarms("break,drop", allowing.apply(Harm.BREAK));
     assertHarms("", allowing.apply(Harm.DROP));
   }
@@ -234,7 +235,8 @@ class ReaderHarmsTest {
 
     // A client that only reads once, such as curl, leaves no record of its form.
     fixture.put("gate.yml", "a: 1");
-    assertHarms("break", submit(put("gate.json", "[1]"), put("gate.yml", "muster.include: no.yml")));
+    assertHarms(
+        "break", submit(put("gate.json", "[1]"), put("gate.yml", "muster.include: no.yml")));
     assertHarms("", submit(put("gate.json", "[1]")));
   }
 
@@ -248,7 +250,8 @@ class ReaderHarmsTest {
     assertHarms("", fixture.put("pay.yaml", "other: 2"));
     assertHarms("", fixture.put("pay.yaml", "fee: 2"));
     assertHarms("", submit(put("till.yml", "a: 1"), put("till.yaml", "a: 2")));
-    assertHarms("", submit(delete("till.yml"), delete("till.yaml"), put("till.json", "{\"a\": 3}")));
+    assertHarms(
+        "", submit(delete("till.yml"), delete("till.yaml"), put("till.json", "{\"a\": 3}")));
   }
 
   @Test
@@ -258,7 +261,8 @@ class ReaderHarmsTest {
     assertHarms("", fixture.startCanary("cart.yaml", "db: a", ann));
     assertHarms("", fixture.startCanary("cart.yaml", "db: b", ann));
     assertHarms("overwrite", fixture.startCanary("cart.yaml", "db: c", bob));
-    assertHarms("", fixture.startCanary("cart.yaml", "db: c", bob.allowing(Set.of(Harm.OVERWRITE))));
+    assertHarms(
+        "", fixture.startCanary("cart.yaml", "db: c", bob.allowing(Set.of(Harm.OVERWRITE))));
 
     Rollout bobs = Rollouts.find(fixture.store.local(), "n", "cart.yaml");
     var seen = new Precondition.Modified(bobs.node().stat().modifiedRevision());
@@ -279,10 +283,12 @@ class ReaderHarmsTest {
     assertHarms("", fixture.put("cart.yaml", "db: dev"));
     byte[] patch = Bytes.utf8("{\"db\": null}").array();
     assertHarms(
-        "", fixture.items.patch("n", "cart-prod.yaml", patch, DocumentChoice.ANY, ANYONE, NONE).join());
+        "",
+        fixture.items.patch("n", "cart-prod.yaml", patch, DocumentChoice.ANY, ANYONE, NONE).join());
     assertHarms(
         "",
-        fixture.items
+        fixture
+            .items
             .removeProperty("n", "cart-prod.properties", "pool", DocumentChoice.ANY, ANYONE, NONE)
             .join());
     assertHarms("", submit(delete("cart-prod.yaml"), delete("cart-prod.properties")));
@@ -291,7 +297,8 @@ class ReaderHarmsTest {
   @Test
   void movingValuesInOneStepOrTwoIsOrdinaryWork() {
     fixture.run(CART);
-    assertHarms("", submit(delete("cart-prod.yaml"), put("cart/application-prod.yaml", "db: prod")));
+    assertHarms(
+        "", submit(delete("cart-prod.yaml"), put("cart/application-prod.yaml", "db: prod")));
     assertHarms("", fixture.put("application.yaml", "db: dev\npool: 1"));
     assertHarms("", fixture.delete("cart.yaml"));
   }

@@ -60,5 +60,4 @@ final class FirstFiles {
         || process.records().stream().anyMatch(ProcessRecord::isPartial)
         || !process.readings().allMatch(Reading::isEffective);
   }
-
-  }
+}

@@ -103,7 +103,9 @@ public record ParsedItem(
                 || !ListProperty.keys(section.properties(), Section.SPRING_IMPORT).isEmpty());
   }
 
-  /** Returns the properties of the sections that have a {@linkplain Section#condition condition}. */
+  /**
+   * Returns the properties of the sections that have a {@linkplain Section#condition condition}.
+   */
   public Map<String, Property> propertiesUnder(String condition) {
     Map<String, Property> properties = new HashMap<>();
     sections.stream()

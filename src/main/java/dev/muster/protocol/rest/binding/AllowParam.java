@@ -12,7 +12,7 @@ public record AllowParam(
     @Parameter(
             description =
                 "The harms that the change may do, separated by commas: `break`, `drop`, `empty`,"
- + " `delete`, `shared`, `secret` or `overwrite`. The change and the audit log record them")
+                    + " `delete`, `shared`, `secret` or `overwrite`. The change and the audit log record them")
         @RestQuery
         @Nullable String allow) {
   public Set<Harm> harms() {

@@ -13,6 +13,7 @@ public record Attribution(
         @Nullable String message) {
   public Call call() {
     return CurrentRequest.call()
-        .with(options -> options.attributedTo(author == null ? "" : author, message == null ? "" : message));
+        .with(options ->
+            options.attributedTo(author == null ? "" : author, message == null ? "" : message));
   }
 }

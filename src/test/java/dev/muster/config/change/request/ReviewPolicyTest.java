@@ -71,7 +71,8 @@ class ReviewPolicyTest extends ChangeRequestFixture {
                 "n", "x.json", new MetadataChange("eve", null, null, null), ANN, NONE));
     writes.put("deletion", () -> writer.delete("n", "x.json", ANN, NONE));
     writes.put(
-        "rollout", () -> rolloutWriter.put("n", "x.json", content("{\"a\":9}"), plan(all), 0, ANN, NONE));
+        "rollout",
+        () -> rolloutWriter.put("n", "x.json", content("{\"a\":9}"), plan(all), 0, ANN, NONE));
     writes.put(
         "wider rollout", () -> rolloutWriter.updatePlan("n", "rolled", any -> plan(all), NONE));
     writes.put(

@@ -122,7 +122,7 @@ class FileFormatsTest {
     put("/properties/a.properties?key=a", "成都").statusCode(200);
     get("/configs/a.properties").body(equalTo("a=\\u6210\\u90FD"));
     put("/configs/b.yml", LATIN, "a: 1").statusCode(201);
-put("/properties/b.yml?key=a", "成都").body("code", equalTo("inapplicable-change"));
+    put("/properties/b.yml?key=a", "成都").body("code", equalTo("inapplicable-change"));
   }
 
   @Test

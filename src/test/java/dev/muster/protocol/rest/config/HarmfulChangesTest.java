@@ -174,9 +174,12 @@ class HarmfulChangesTest extends EffectiveConfigTestBase {
     Http.put(source, "settings/cart.yaml", "url: db1");
     Map<String, String> requests =
         Map.of(
-            "copy?mode=mirror&from=" + source, "",
-            "promote?from=" + source, "{\"items\": [{\"name\": \"cart.yaml\"}]}",
-            "change-requests?author=ann", DELETION.replace("shared/db.yaml", "cart.yaml"));
+            "copy?mode=mirror&from=" + source,
+            "",
+            "promote?from=" + source,
+            "{\"items\": [{\"name\": \"cart.yaml\"}]}",
+            "change-requests?author=ann",
+            DELETION.replace("shared/db.yaml", "cart.yaml"));
     requests.forEach((target, body) -> {
       assertRefused(send("POST", target + "&dryRun=true", body), "drop");
       assertRefused(send("POST", target, body), "drop")

@@ -84,7 +84,7 @@ class PublishWarningsTest extends EffectiveConfigTestBase {
   void aChangeRequestWarnsBeforeItIsPublished() {
     put("shared/db.yml", "host: db1");
     put("cart.yml", "muster.include: [shared/db.yml, missing.yml]");
- int number =
+    int number =
         send(
                 "POST",
                 "change-requests?author=ci",

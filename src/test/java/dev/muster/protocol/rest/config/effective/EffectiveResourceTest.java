@@ -235,7 +235,7 @@ class EffectiveResourceTest extends EffectiveConfigTestBase {
   @Test
   void theCaseOfAnExtensionDoesNotMatter() {
     put("pay.YAML", "a: 2");
-put("pay.yaml", "a: 1");
+    put("pay.yaml", "a: 1");
     put("pay.Properties", "b=1");
     put("pay-prod.YML", "c: 1");
     for (String query : List.of("?profile=prod", "?profile=prod&as=spring")) {
