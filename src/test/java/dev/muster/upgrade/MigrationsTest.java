@@ -157,7 +157,13 @@ class MigrationsTest {
 
   private long publish(String item, String json) {
     new DirectChanges(store)
-        .put("n", item, "application/json", Bytes.utf8(json), Publication.ANONYMOUS, new Precondition.None())
+        .put(
+            "n",
+            item,
+            "application/json",
+            Bytes.utf8(json),
+            Publication.ANONYMOUS,
+            new Precondition.None())
         .join();
     return store.local().revision();
   }

@@ -58,8 +58,8 @@ public record Lineage(List<Release> releases) {
   }
 
   /**
-   * Returns the newest change that stands after a release and neither repeats it nor rolls back
-   * to it or to a later one, or null.
+   * Returns the newest change that stands after a release and neither repeats it nor rolls back to
+   * it or to a later one, or null.
    */
   public @Nullable Release changeAfter(Release release) {
     return releases.stream()

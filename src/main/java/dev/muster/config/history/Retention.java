@@ -33,8 +33,8 @@ import org.pcollections.TreePMap;
  * </ul>
  *
  * <p>The newest release is retained, as is the newest content, from which a deleted item is
- * restored. The whole history is removed {@code deletedDays} after the item's deletion.
- * These rules apply to an item's whole {@link Past}, so a former name does not expire.
+ * restored. The whole history is removed {@code deletedDays} after the item's deletion. These rules
+ * apply to an item's whole {@link Past}, so a former name does not expire.
  *
  * @param days 0 for no age limit
  */

@@ -264,7 +264,8 @@ public class ConfigService {
     return new ItemPage(
         namespace,
         page.items().stream()
-            .map(item -> Item.of(state, namespace, item.name(), item.node(), item.node(), withContent))
+            .map(item ->
+                Item.of(state, namespace, item.name(), item.node(), item.node(), withContent))
             .toList(),
         page.more() ? cursor.next(page.last()) : null,
         state.tree().subtreeRevision(ConfigPages.folder(namespace, filter.prefix())),

@@ -136,13 +136,16 @@ public class ConfigStreamService {
     Node published =
         Rollouts.isRolloutPath(event.path()) ? Configs.find(store.local(), namespace, name) : node;
     if (options.withContent && mayBePastOfSecret(namespace, name, node)) {
-      return options.encode.apply(Item.of(store.local(), namespace, name, published, node, false).asSecret());
+      return options.encode.apply(
+          Item.of(store.local(), namespace, name, published, node, false).asSecret());
     }
     if (options.withContent && !ItemMetadata.isSecret(node.attributes())) {
       tracker.delivered(call, namespace, name, 0, node.stat().modifiedRevision());
     }
     Supplier<byte[]> json =
-        () -> options.encode.apply(Item.of(store.local(), namespace, name, published, node, options.withContent));
+        () ->
+            options.encode.apply(
+                Item.of(store.local(), namespace, name, published, node, options.withContent));
     return options.withContent ? views.encoded("event\n" + event.path(), node, json) : json.get();
   }
 

@@ -26,7 +26,13 @@ public record Item(
     @Nullable String contentBase64,
     @Nullable Boolean rollout) {
   /** Describes an item with the content of a node: its own, or a rollout's. */
-  static Item of(State state, String namespace, String name, @Nullable Node published, Node node, boolean withContent) {
+  static Item of(
+      State state,
+      String namespace,
+      String name,
+      @Nullable Node published,
+      Node node,
+      boolean withContent) {
     Node item = published == null ? node : published; // A rollout can add an item.
     ItemMetadata metadata = ItemMetadata.of(item.attributes());
     Payload payload =

@@ -1,5 +1,9 @@
 package dev.muster.protocol.rest.config;
 
+import static dev.muster.protocol.rest.binding.CurrentRequest.call;
+import static dev.muster.protocol.rest.binding.CurrentRequest.context;
+import static dev.muster.protocol.rest.binding.CurrentRequest.precondition;
+
 import dev.muster.config.item.MetadataChange;
 import dev.muster.error.ErrorCode;
 import dev.muster.error.MusterException;
@@ -38,63 +42,6 @@ import dev.muster.store.replicated.write.Precondition;
 import io.smallrye.mutiny.Uni;
 import jakarta.validation.constraints.Max;
 import jakarta.validation.constraints.Min;
-import jakarta.ws.rs.BeanParam;
-import jakarta.ws.rs.DELETE;
-import jakarta.ws.rs.GET;
-import jakarta.ws.rs.PATCH;
-import jakarta.ws.rs.PUT;
-import jakarta.ws.rs.Path;
-import java.time.Duration;
-import org.eclipse.microprofile.openapi.annotations.Operation;
-import org.eclipse.microprofile.openapi.annotations.enums.SchemaType;
-import org.eclipse.microprofile.openapi.annotations.media.Content;
-import org.eclipse.microprofile.openapi.annotations.media.Schema;
-import org.eclipse.microprofile.openapi.annotations.parameters.Parameter;
-import org.eclipse.microprofile.openapi.annotations.parameters.RequestBody;
-import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
-import org.eclipse.microprofile.openapi.annotations.tags.Tag;
-import org.jboss.resteasy.reactive.RestQuery;
-import org.jspecify.annotations.Nullable;
-import static dev.muster.protocol.rest.binding.CurrentRequest.call;
-import static dev.muster.protocol.rest.binding.CurrentRequest.context;
-import static dev.muster.protocol.rest.binding.CurrentRequest.precondition;
-
-import dev.muster.config.item.MetadataChange;
-import dev.muster.error.ErrorCode;
-import dev.muster.error.MusterException;
-import dev.muster.format.edit.DocumentChoice;
-import dev.muster.protocol.http.Bodies;
-import dev.muster.protocol.http.ClientHeaders;
-import dev.muster.protocol.http.EntityTag;
-import dev.muster.protocol.http.HttpResult;
-import dev.muster.protocol.http.MediaTypes;
-import dev.muster.protocol.rest.binding.Accepts;
-import dev.muster.protocol.rest.binding.ApiHeader;
-import dev.muster.protocol.rest.binding.DirectWriteParams;
-import dev.muster.protocol.rest.binding.Performs;
-import dev.muster.protocol.rest.binding.PollParams;
-import dev.muster.protocol.rest.binding.ReadParams;
-import dev.muster.protocol.rest.binding.RequestBinder;
-import dev.muster.protocol.rest.binding.StreamParams;
-import dev.muster.protocol.rest.openapi.Events;
-import dev.muster.protocol.rest.openapi.RawBody;
-import dev.muster.protocol.rest.openapi.Statuses;
-import dev.muster.service.Action;
-import dev.muster.service.Call;
-import dev.muster.service.Deleted;
-import dev.muster.service.Versioned;
-import dev.muster.service.config.ConfigService;
-import dev.muster.service.config.ConfigStreamService;
-import dev.muster.service.config.ConfigView;
-import dev.muster.service.config.ItemKey;
-import dev.muster.service.config.ItemWritten;
-import dev.muster.service.config.PublishService;
-import dev.muster.service.watch.ReadOptions;
-import dev.muster.store.core.Bytes;
-import dev.muster.store.core.Limits;
-import dev.muster.store.replicated.write.Precondition;
-import io.smallrye.mutiny.Uni;
-import jakarta.validation.constraints.Max;
 import jakarta.ws.rs.BeanParam;
 import jakarta.ws.rs.DELETE;
 import jakarta.ws.rs.GET;
@@ -177,7 +124,8 @@ public class ConfigItemResource {
       @Parameter(description = "Returns the content of this release")
           @RestQuery
           @Max(Integer.MAX_VALUE)
-          @Min(HistoryService.RELEASE_MIN) @Nullable Long release,
+          @Min(HistoryService.RELEASE_MIN)
+          @Nullable Long release,
       @Parameter(description = "Returns the content at this time, such as `2026-01-31T14:05:00Z`")
           @RestQuery
           @Schema(format = "date-time")

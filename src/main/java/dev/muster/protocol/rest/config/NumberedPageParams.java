@@ -17,9 +17,12 @@ public record NumberedPageParams(
         @Max(RequestLimits.PAGE_ITEMS_MAX)
         @DefaultValue("" + RequestLimits.PAGE_ITEMS_DEFAULT)
         int limit,
-    @Parameter(description = "Includes only the entries before this number. Pass `next` of the previous page")
+    @Parameter(
+            description =
+                "Includes only the entries before this number. Pass `next` of the previous page")
         @RestQuery
-        @Min(HistoryService.RELEASE_MIN) @Nullable Long before) {
+        @Min(HistoryService.RELEASE_MIN)
+        @Nullable Long before) {
 
   public long upperBound() {
     return before == null ? Long.MAX_VALUE : before;

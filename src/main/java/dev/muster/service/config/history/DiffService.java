@@ -3,7 +3,6 @@ package dev.muster.service.config.history;
 import dev.muster.config.change.DirectChanges;
 import dev.muster.config.history.Past;
 import dev.muster.config.history.Releases;
-import dev.muster.config.history.Releases.Release;
 import dev.muster.config.item.Configs;
 import dev.muster.config.item.Content;
 import dev.muster.config.item.ContentDiff;
@@ -62,7 +61,12 @@ public class DiffService {
           Side before =
               after.release == null && options.from == null
                   ? Side.EMPTY
-                  : find(call, state, key, options.from, after.release == null ? 0 : after.release.release());
+                  : find(
+                      call,
+                      state,
+                      key,
+                      options.from,
+                      after.release == null ? 0 : after.release.release());
           return diff(state, key, before, after, options);
         };
     return call.perform(Action.READ, key.address())

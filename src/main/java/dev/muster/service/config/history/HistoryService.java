@@ -149,8 +149,12 @@ public class HistoryService {
           return Observation.of(
               version,
               () -> {
-                var page = ListPage.of(Past.before(state, key.namespace(), key.name(), before), limit);
-                var found = page.entries().stream().map(entry -> ReleaseSummary.of(key.name(), entry)).toList();
+                var page =
+                    ListPage.of(Past.before(state, key.namespace(), key.name(), before), limit);
+                var found =
+                    page.entries().stream()
+                        .map(entry -> ReleaseSummary.of(key.name(), entry))
+                        .toList();
                 return new ReleasePage(
                     key.namespace(), key.name(), found, page.next(Past.Entry::number), version);
               });

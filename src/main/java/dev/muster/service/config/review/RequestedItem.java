@@ -79,9 +79,7 @@ public record RequestedItem(
         item.origin() == 0 ? null : item.origin(),
         item.base(),
         open && item.isOutdated(state, namespace),
-        secret || isOfSecret
-            ? null
-            : diff(state, namespace, request, item),
+        secret || isOfSecret ? null : diff(state, namespace, request, item),
         rejection == null ? null : rejection.detail(),
         ValidationError.allOf(rejection));
   }

@@ -142,8 +142,7 @@ class RenamedItemTest extends PipelineFixture {
     rename("b", "c");
     rename("c", "a");
     write("a", "w");
-    assertEquals(
-        List.of("7 a w", "6 a z", "5 c z", "4 b z", "3 b y", "2 a y", "1 a x"), past("a"));
+    assertEquals(List.of("7 a w", "6 a z", "5 c z", "4 b z", "3 b y", "2 a y", "1 a x"), past("a"));
   }
 
   @Test
@@ -154,7 +153,8 @@ class RenamedItemTest extends PipelineFixture {
     long last = store.local().revision();
     rename("a", "b");
     assertEquals(
-        List.of("4 b z", -last + " a z", 1 - last + " a y", 2 - last + " a x", "2 b", "1 b earlier"),
+        List.of(
+            "4 b z", -last + " a z", 1 - last + " a y", 2 - last + " a x", "2 b", "1 b earlier"),
         past("b"));
     rollBack("b", 1 - last);
     assertEquals(Map.of("b", "y"), contents());
@@ -172,7 +172,8 @@ class RenamedItemTest extends PipelineFixture {
 
     assertEquals(Map.of("b", "x"), contents());
     assertEquals(List.of("published", "rolled-back", "published"), timeline().subList(0, 3));
-    assertEquals(ErrorCode.BASE_MOVED, assertThrows(MusterException.class, () -> undo(rename)).code());
+    assertEquals(
+        ErrorCode.BASE_MOVED, assertThrows(MusterException.class, () -> undo(rename)).code());
   }
 
   @Test

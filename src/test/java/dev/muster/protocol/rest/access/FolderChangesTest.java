@@ -144,7 +144,8 @@ class FolderChangesTest extends AccessFixture {
     post(admin, "/rename/a.yaml?to=b.yaml").statusCode(200);
 
     int next = as(admin).get(url("/history/b.yaml?limit=2")).path("next");
-    List<Integer> rest = as(admin).get(url("/history/b.yaml?before=" + next)).path("releases.release");
+    List<Integer> rest =
+        as(admin).get(url("/history/b.yaml?before=" + next)).path("releases.release");
     assertEquals(List.of(2, 1), rest.subList(1, 3));
     int first = rest.getFirst();
     assertEquals("of: b", as(admin).get(url("/configs/b.yaml?release=1")).asString());
@@ -167,7 +168,11 @@ class FolderChangesTest extends AccessFixture {
       as(reader).get(url("/configs/old/" + name + "?release=1")).then().statusCode(403);
       as(reader).get(url("/diff/old/" + name + "?from=1&to=2")).then().statusCode(403);
     }
-    as(reader).get(url("/changes?diff=true")).then().statusCode(200).body(not(containsString("hunter2")));
+    as(reader)
+        .get(url("/changes?diff=true"))
+        .then()
+        .statusCode(200)
+        .body(not(containsString("hunter2")));
     as(reader).get(url("/configs/old/reused.yaml?release=3")).then().statusCode(200);
   }
 
@@ -194,7 +199,9 @@ class FolderChangesTest extends AccessFixture {
           put(name, "a: 1");
           Stream.of("x", "y")
               .map(suffix -> "/rename/%s?to=%s%s".formatted(name, name, suffix))
-              .map(path -> CompletableFuture.supplyAsync(() -> post(admin, path).extract(), Thread::startVirtualThread))
+              .map(path ->
+                  CompletableFuture.supplyAsync(
+                      () -> post(admin, path).extract(), Thread::startVirtualThread))
               .toList()
               .stream()
               .map(CompletableFuture::join)

@@ -1,5 +1,7 @@
 package dev.muster.protocol.rest.config.history;
 
+import static dev.muster.protocol.rest.binding.CurrentRequest.call;
+
 import dev.muster.protocol.rest.binding.Performs;
 import dev.muster.protocol.rest.binding.ReadParams;
 import dev.muster.protocol.rest.config.CharsetParam;
@@ -28,34 +30,6 @@ import org.eclipse.microprofile.openapi.annotations.parameters.Parameter;
 import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 import org.jboss.resteasy.reactive.RestQuery;
 import org.jspecify.annotations.Nullable;
-import static dev.muster.protocol.rest.binding.CurrentRequest.call;
-
-import dev.muster.protocol.rest.binding.Performs;
-import dev.muster.protocol.rest.binding.ReadParams;
-import dev.muster.protocol.rest.config.CharsetParam;
-import dev.muster.protocol.rest.config.ItemChanges;
-import dev.muster.protocol.rest.config.ItemPath;
-import dev.muster.protocol.rest.openapi.RawBody;
-import dev.muster.service.Action;
-import dev.muster.service.Call;
-import dev.muster.service.Versioned;
-import dev.muster.service.config.ItemKey;
-import dev.muster.service.config.history.Diff;
-import dev.muster.service.config.history.DiffService;
-import dev.muster.service.config.history.DiffService.DiffOptions;
-import dev.muster.service.watch.ReadOptions;
-import io.smallrye.mutiny.Uni;
-import jakarta.validation.constraints.Max;
-import jakarta.ws.rs.BeanParam;
-import jakarta.ws.rs.DefaultValue;
-import jakarta.ws.rs.GET;
-import jakarta.ws.rs.POST;
-import jakarta.ws.rs.Path;
-import org.eclipse.microprofile.openapi.annotations.Operation;
-import org.eclipse.microprofile.openapi.annotations.parameters.Parameter;
-import org.eclipse.microprofile.openapi.annotations.tags.Tag;
-import org.jboss.resteasy.reactive.RestQuery;
-import org.jspecify.annotations.Nullable;
 
 @Path("/api/v1/namespaces/{namespace}/diff/{item:.+}")
 @Tag(name = "Configuration")
@@ -69,7 +43,8 @@ public class DiffResource {
   public record DiffParams(
       @Parameter(description = "A release number, or 0 for no content. Default: the preceding one")
           @RestQuery
-          @Min(HistoryService.RELEASE_MIN) @Nullable Long from,
+          @Min(HistoryService.RELEASE_MIN)
+          @Nullable Long from,
       @Parameter(description = "The number of context lines around each change in `unified`")
           @RestQuery
           @Max(1_000)
@@ -92,7 +67,8 @@ public class DiffResource {
       @BeanParam ItemPath path,
       @Parameter(description = "A release number, or 0 for no content. Default: the latest one")
           @RestQuery
-          @Min(HistoryService.RELEASE_MIN) @Nullable Long to,
+          @Min(HistoryService.RELEASE_MIN)
+          @Nullable Long to,
       @BeanParam DiffParams diff,
       @BeanParam ReadParams read) {
     return diffs.compare(call(), path.key(), to, diff.options(), read.options());

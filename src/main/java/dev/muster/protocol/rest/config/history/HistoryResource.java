@@ -1,38 +1,5 @@
 package dev.muster.protocol.rest.config.history;
 
-import dev.muster.error.MusterException;
-import dev.muster.protocol.rest.binding.Accepts;
-import dev.muster.protocol.rest.binding.AllowParam;
-import dev.muster.protocol.rest.binding.ApiHeader;
-import dev.muster.protocol.rest.binding.Attribution;
-import dev.muster.protocol.rest.binding.PageParams;
-import dev.muster.protocol.rest.binding.Performs;
-import dev.muster.protocol.rest.binding.PollParams;
-import dev.muster.protocol.rest.config.CachingPageEncoder;
-import dev.muster.protocol.rest.config.ItemPath;
-import dev.muster.protocol.rest.config.NumberedPageParams;
-import dev.muster.protocol.rest.openapi.Statuses;
-import dev.muster.service.Action;
-import dev.muster.service.Deleted;
-import dev.muster.service.Versioned;
-import dev.muster.service.config.ItemWritten;
-import dev.muster.service.config.PublishService;
-import dev.muster.service.config.history.HistoryService;
-import dev.muster.service.config.history.HistoryService.HistoryPage;
-import dev.muster.service.config.history.HistoryService.ReleasePage;
-import io.smallrye.mutiny.Uni;
-import jakarta.validation.constraints.Min;
-import jakarta.ws.rs.BeanParam;
-import jakarta.ws.rs.DELETE;
-import jakarta.ws.rs.GET;
-import jakarta.ws.rs.POST;
-import jakarta.ws.rs.Path;
-import org.eclipse.microprofile.openapi.annotations.Operation;
-import org.eclipse.microprofile.openapi.annotations.parameters.Parameter;
-import org.eclipse.microprofile.openapi.annotations.tags.Tag;
-import org.jboss.resteasy.reactive.RestPath;
-import org.jboss.resteasy.reactive.RestQuery;
-import org.jspecify.annotations.Nullable;
 import static dev.muster.protocol.rest.binding.CurrentRequest.call;
 import static dev.muster.protocol.rest.binding.CurrentRequest.precondition;
 
@@ -57,6 +24,7 @@ import dev.muster.service.config.history.HistoryService;
 import dev.muster.service.config.history.HistoryService.HistoryPage;
 import dev.muster.service.config.history.HistoryService.ReleasePage;
 import io.smallrye.mutiny.Uni;
+import jakarta.validation.constraints.Min;
 import jakarta.ws.rs.BeanParam;
 import jakarta.ws.rs.DELETE;
 import jakarta.ws.rs.GET;
@@ -111,8 +79,10 @@ public class HistoryResource {
   @Statuses({201, 422})
   public Uni<Versioned<ItemWritten>> rollBack(
       @BeanParam ItemPath path,
-      @Parameter(required = true, description = "The release number") @RestQuery
-          @Min(HistoryService.RELEASE_MIN) @Nullable Long rollback,
+      @Parameter(required = true, description = "The release number")
+          @RestQuery
+          @Min(HistoryService.RELEASE_MIN)
+          @Nullable Long rollback,
       @BeanParam AllowParam allow,
       @BeanParam Attribution attribution) {
     if (rollback == null) {

@@ -115,8 +115,10 @@ public class RollbackResource {
   @Statuses({202, 422})
   public Uni<Versioned<Transfer>> rollBack(
       @BeanParam ItemPath path,
-      @Parameter(required = true, description = "The release number") @RestQuery
-          @Min(HistoryService.RELEASE_MIN) @Nullable Long release,
+      @Parameter(required = true, description = "The release number")
+          @RestQuery
+          @Min(HistoryService.RELEASE_MIN)
+          @Nullable Long release,
       @BeanParam ChangeParams change,
       @BeanParam Attribution attribution) {
     if (release == null) {
