@@ -125,8 +125,10 @@ public final class Query {
     if (value == null) {
       return defaultValue;
     }
-    long number = Numbers.parseNonNegative(value);
-    if (number < min || number > max) {
+    boolean isNegative = min < 0 && value.startsWith("-");
+    long magnitude = Numbers.parseNonNegative(isNegative ? value.substring(1) : value);
+    long number = isNegative ? -magnitude : magnitude;
+    if (magnitude < 0 || number < min || number > max) {
       throw MusterException.invalidParameter(name, "must be an integer from " + min + " to " + max);
     }
     return number;

@@ -148,6 +148,7 @@ class FolderChangesTest extends AccessFixture {
         as(admin).get(url("/history/b.yaml?before=" + next)).path("releases.release");
     assertEquals(List.of(2, 1), rest.subList(1, 3));
     int first = rest.getFirst();
+    as(admin).get(url("/configs/b.yaml?release=-x")).then().statusCode(400);
     assertEquals("of: b", as(admin).get(url("/configs/b.yaml?release=1")).asString());
     assertEquals("pool: 1", as(admin).get(url("/configs/b.yaml?release=" + first)).asString());
     as(admin).get(url("/diff/b.yaml?from=" + first)).then().body(containsString("-pool: 1"));
