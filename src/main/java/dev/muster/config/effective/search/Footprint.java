@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -17,7 +18,10 @@ import org.jspecify.annotations.Nullable;
  * stored, so an overlap means "may be affected".
  */
 public final class Footprint {
-  private static final String SEPARATORS = ".-+";
+  /** These begin an extension or a variant. A dash does not: cart-worker.yml is not cart's file. */
+  public static final String FORM_SEPARATORS = ".+";
+
+  private static final String SEPARATORS = FORM_SEPARATORS + "-";
 
   /** Replaces the folder of a stem that has a wildcard. */
   private static final String ANY_FOLDER = "*/";
@@ -76,6 +80,11 @@ public final class Footprint {
 
   private static String fileName(String name) {
     return name.substring(name.lastIndexOf('/') + 1);
+  }
+
+  /** Returns the hashes, one of which an overlapping footprint has too. */
+  public IntStream hashes() {
+    return Arrays.stream(sortedHashes);
   }
 
   /** Returns whether a write with the other footprint may affect this search. */

@@ -34,6 +34,7 @@ import dev.muster.service.config.ConfigView;
 import dev.muster.service.config.ItemKey;
 import dev.muster.service.config.ItemWritten;
 import dev.muster.service.config.PublishService;
+import dev.muster.service.config.history.HistoryService;
 import dev.muster.service.watch.ReadOptions;
 import dev.muster.store.core.Bytes;
 import dev.muster.store.core.Limits;
@@ -122,8 +123,8 @@ public class ConfigItemResource {
           @Nullable Boolean content,
       @Parameter(description = "Returns the content of this release")
           @RestQuery
-          @Min(1)
           @Max(Integer.MAX_VALUE)
+          @Min(HistoryService.RELEASE_MIN)
           @Nullable Long release,
       @Parameter(description = "Returns the content at this time, such as `2026-01-31T14:05:00Z`")
           @RestQuery

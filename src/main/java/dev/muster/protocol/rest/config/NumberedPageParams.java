@@ -1,6 +1,7 @@
 package dev.muster.protocol.rest.config;
 
 import dev.muster.service.RequestLimits;
+import dev.muster.service.config.history.HistoryService;
 import jakarta.validation.constraints.Max;
 import jakarta.validation.constraints.Min;
 import jakarta.ws.rs.DefaultValue;
@@ -16,9 +17,11 @@ public record NumberedPageParams(
         @Max(RequestLimits.PAGE_ITEMS_MAX)
         @DefaultValue("" + RequestLimits.PAGE_ITEMS_DEFAULT)
         int limit,
-    @Parameter(description = "Includes only lower numbers. Pass `next` of the previous page")
+    @Parameter(
+            description =
+                "Includes only the entries before this number. Pass `next` of the previous page")
         @RestQuery
-        @Min(1)
+        @Min(HistoryService.RELEASE_MIN)
         @Nullable Long before) {
 
   public long upperBound() {

@@ -79,8 +79,10 @@ public class HistoryResource {
   @Statuses({201, 422})
   public Uni<Versioned<ItemWritten>> rollBack(
       @BeanParam ItemPath path,
-      @Parameter(required = true, description = "The release number") @RestQuery @Min(1)
-          @Nullable Integer rollback,
+      @Parameter(required = true, description = "The release number")
+          @RestQuery
+          @Min(HistoryService.RELEASE_MIN)
+          @Nullable Long rollback,
       @BeanParam AllowParam allow,
       @BeanParam Attribution attribution) {
     if (rollback == null) {
