@@ -1,6 +1,7 @@
 package dev.muster.format.edit;
 
 import dev.muster.format.FormatException;
+import dev.muster.format.KeySpelling;
 import dev.muster.format.ParseStrings;
 import dev.muster.format.SourceText;
 import dev.muster.format.Span;
@@ -59,13 +60,24 @@ public record DocumentChoice(@Nullable String name, @Nullable Integer line) {
     }
     List<Flattened> candidates = candidates(documents);
     if (candidates.size() > 1) {
-      candidates = candidates.stream().filter(each -> each.properties().containsKey(key)).toList();
+      candidates = defining(candidates, key);
     }
     if (candidates.size() > 1) {
       throw ambiguous(
           "Key '" + ParseStrings.shorten(key) + "' is defined in several documents", candidates);
     }
     return candidates.stream().findFirst().map(Flattened::document);
+  }
+
+  /** Returns the documents that have a key or, if none has, another {@link KeySpelling} of it. */
+  private static List<Flattened> defining(List<Flattened> documents, String key) {
+    List<Flattened> exact =
+        documents.stream().filter(each -> each.properties().containsKey(key)).toList();
+    return exact.isEmpty()
+        ? documents.stream()
+            .filter(each -> KeySpelling.find(each.properties().keySet(), key).isPresent())
+            .toList()
+        : exact;
   }
 
   private List<Flattened> candidates(Documents documents) {

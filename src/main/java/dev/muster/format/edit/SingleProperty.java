@@ -3,12 +3,14 @@ package dev.muster.format.edit;
 import dev.muster.format.Format;
 import dev.muster.format.FormatException;
 import dev.muster.format.FormatLimits;
+import dev.muster.format.KeySpelling;
 import dev.muster.format.ParseStrings;
 import dev.muster.format.Property;
 import dev.muster.format.PropertyKey;
 import dev.muster.format.Span;
 import dev.muster.format.Value;
 import dev.muster.format.Value.Mapping;
+import dev.muster.format.Value.Member;
 import dev.muster.format.Value.Scalar;
 import dev.muster.format.Value.ScalarType;
 import dev.muster.format.Value.Sequence;
@@ -19,13 +21,19 @@ import dev.muster.format.parse.PropertyView;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Pattern;
 
 /** Reads, sets and removes one property by its dotted key; see {@link PropertyView} for keys. */
 public final class SingleProperty {
+  /** JavaScript and other readers with only doubles round longer integers. */
+  private static final int INTEGER_DIGITS_MAX = 15;
 
-  /** Looks up a property in a document of any structured format. */
+  private static final Pattern TRAILING_ZERO = Pattern.compile("-?\\d+\\.\\d+0");
+
+  /** Looks up a property in a document of any structured format, by any {@link KeySpelling}. */
   public static Optional<Property> get(Document document, String key) {
-    return Optional.ofNullable(PropertyView.of(document).get(key));
+    Map<String, Property> properties = PropertyView.of(document);
+    return KeySpelling.find(properties.keySet(), key).map(properties::get);
   }
 
   /**
@@ -33,7 +41,8 @@ public final class SingleProperty {
    * endings, quotes and escapes are preserved.
    *
    * <p>In YAML and JSON, an existing string stays a string. Any other value becomes a number or a
-   * boolean if it is such a JSON literal, and a string otherwise.
+   * boolean if it is such a JSON literal, and a string otherwise. A number that readers would get
+   * as another text, such as {@code 1.10}, becomes a string too, unless it replaces a number.
    *
    * <p>A new key is appended to the document in a properties file. In YAML and JSON it becomes the
    * last member of the deepest existing mapping on its path, with the remaining segments nested.
@@ -41,7 +50,8 @@ public final class SingleProperty {
    *
    * @return the whole new text
    * @throws FormatException if the format is not editable, the key has children, its parent is a
-   *     scalar, or it involves an alias, anchor or merge key
+   *     scalar, or it involves an alias, anchor or merge key; or if a number would lose a final
+   *     zero
    */
   public static String set(Document document, String key, String value) {
     requireEditable(document, key);
@@ -53,11 +63,11 @@ public final class SingleProperty {
 
   /**
    * Removes one property from a properties, YAML or JSON file. A trailing comment is removed with
-   * it, and all other text is preserved.
+   * it, and so are the YAML mappings that have no other member. All other text is preserved.
    *
    * @return the whole new text, or empty if the property does not exist
    * @throws FormatException if the format is not editable, or if the key has children, is a list
-   *     element, comes from an alias, is defined twice or is the only member of a YAML mapping
+   *     element, comes from an alias or is defined twice
    */
   public static Optional<String> remove(Document document, String key) {
     requireEditable(document, key);
@@ -84,12 +94,8 @@ public final class SingleProperty {
       return Optional.empty();
     }
     requireLeaf(path.last(), key);
-    List<Object> parentSteps = path.steps().subList(0, path.steps().size() - 1);
-    Value parent = document.root();
-    for (Object step : parentSteps) {
-      parent = child(parent, step);
-    }
-    if (!(parent instanceof Mapping mapping)) {
+    List<Object> parentSteps = parentOfRemoval(document.root(), path.steps());
+    if (!(descendant(document.root(), parentSteps) instanceof Mapping mapping)) {
       throw new FormatException(
           "'"
               + ParseStrings.shorten(key)
@@ -105,11 +111,34 @@ public final class SingleProperty {
     }
     TreeEditor editor = new TreeEditor(document);
     try {
+      if (parentSteps.isEmpty() && isBlockOfOne(mapping)) {
+        return Optional.of(editor.withoutDocument(mapping));
+      }
       editor.change(mapping, Map.of(name, Optional.empty()));
       return Optional.of(editor.result(expected));
     } catch (NotInPlaceException e) {
       throw notInPlace("removed", key, e);
     }
+  }
+
+  /**
+   * Returns the path of the container that loses a member. A YAML block without members would be a
+   * null value, so it goes together with its last one.
+   */
+  private static List<Object> parentOfRemoval(Value root, List<Object> steps) {
+    int depth = steps.size() - 1;
+    while (depth > 0
+        && descendant(root, steps.subList(0, depth - 1)) instanceof Mapping parent
+        && parent.members().get(steps.get(depth - 1)) instanceof Member member
+        && isBlockOfOne(member.value())
+        && member.value().span().start() >= member.name().end()) { // An alias's value is earlier.
+      depth--;
+    }
+    return steps.subList(0, depth);
+  }
+
+  private static boolean isBlockOfOne(Value value) {
+    return value instanceof Mapping mapping && !mapping.flow() && mapping.members().size() == 1;
   }
 
   private static FormatException notInPlace(String verb, String key, NotInPlaceException cause) {
@@ -135,13 +164,13 @@ public final class SingleProperty {
     TreeEditor editor = new TreeEditor(document);
     try {
       if (path.isFound()) {
-        Scalar newValue = replacement(path.last(), key, value);
         // The property decides, because 007 and 7 are the same integer but different values.
         if (path.last() instanceof Scalar scalar
             && !Values.isNull(scalar)
             && get(document, key).filter(old -> old.value().equals(value)).isPresent()) {
           return document.text();
         }
+        Scalar newValue = replacement(path.last(), key, value);
         Span container = innermostContainerSpan(document.root(), path.steps());
         editor.replace(path.last(), newValue, container);
         return editor.result(with(document.root(), path.steps(), newValue));
@@ -155,15 +184,42 @@ public final class SingleProperty {
 
   private static Scalar replacement(Value old, String key, String value) {
     requireLeaf(old, key);
-    return old instanceof Scalar scalar && scalar.type() == ScalarType.STRING
-        ? Values.scalar(ScalarType.STRING, value)
-        : literal(value);
+    if (old instanceof Scalar scalar && scalar.type() == ScalarType.STRING) {
+      return Values.scalar(ScalarType.STRING, value);
+    }
+    Scalar typed = Values.literal(value);
+    if (!isNumber(old) || !isNumber(typed)) {
+      return literal(value);
+    }
+    // Quotes would break the readers of a price, and a lost zero those of a version.
+    if (TRAILING_ZERO.matcher(value).matches()) {
+      throw new FormatException(
+          ("'%s' is a number, so readers would get the value without its final zero. Leave that"
+                  + " out, or edit the file to put the value in quotes.")
+              .formatted(ParseStrings.shorten(key)));
+    }
+    return typed;
   }
 
-  /** Keeps the text {@code null} a string, because readers take a null for an empty value. */
+  private static boolean isNumber(Value value) {
+    return value instanceof Scalar scalar
+        && (scalar.type() == ScalarType.INTEGER || scalar.type() == ScalarType.DECIMAL);
+  }
+
+  /**
+   * Types a value only if readers get its text back. They take a null for an empty value, and
+   * Spring turns {@code 1.10} into {@code 1.1}, and {@code 12e3} into {@code 12000.0}.
+   */
   private static Scalar literal(String value) {
     Scalar literal = Values.literal(value);
-    return Values.isNull(literal) ? Values.scalar(ScalarType.STRING, value) : literal;
+    boolean keepsText =
+        switch (literal.type()) {
+          case NULL -> false;
+          case INTEGER -> value.replace("-", "").length() <= INTEGER_DIGITS_MAX;
+          case DECIMAL -> Double.valueOf(value).toString().equals(value);
+          default -> true;
+        };
+    return keepsText ? literal : Values.scalar(ScalarType.STRING, value);
   }
 
   private static void requireLeaf(Value old, String key) {
@@ -238,6 +294,14 @@ public final class SingleProperty {
     return step instanceof Integer index
         ? Values.with((Sequence) value, index, changed)
         : Values.with((Mapping) value, (String) step, changed);
+  }
+
+  private static Value descendant(Value root, List<Object> steps) {
+    Value value = root;
+    for (Object step : steps) {
+      value = child(value, step);
+    }
+    return value;
   }
 
   private static Value child(Value value, Object step) {

@@ -72,6 +72,19 @@ final class TreeEditor {
     throw new NotInPlaceException("other values would change with it (is it used by an alias?)");
   }
 
+  /** Returns the text without the lines of a YAML document's members. Its other comments stay. */
+  String withoutDocument(Mapping root) throws NotInPlaceException {
+    for (Member member : root.members().values()) {
+      removeLines(member);
+    }
+    String result = edits.applyTo(text).orElseThrow();
+    if (Document.parseAll(Format.YAML, result).size()
+        != Document.parseAll(Format.YAML, text).size() - 1) {
+      throw new NotInPlaceException("a part of its document would remain");
+    }
+    return result;
+  }
+
   void replace(Value old, Value newValue, Span container) throws NotInPlaceException {
     Span span = old.span();
     if (!span.isWithin(container)) {

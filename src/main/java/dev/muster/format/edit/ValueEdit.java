@@ -1,18 +1,23 @@
 package dev.muster.format.edit;
 
 import dev.muster.format.FormatException;
+import dev.muster.format.KeySpelling;
+import dev.muster.format.ParseStrings;
 import dev.muster.format.parse.Document;
 import dev.muster.format.parse.Documents;
+import dev.muster.format.parse.PropertyView;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.NavigableMap;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Sets or removes one property in one document of a file.
+ * Sets or removes one property in one document of a file. A value goes to the document's own {@link
+ * KeySpelling} of the key. A removal needs the exact key, so that repeating it removes no other.
  *
  * @param value null to remove the property
  */
@@ -57,6 +62,22 @@ public record ValueEdit(String key, @Nullable String value, DocumentChoice docum
   private Optional<String> applyTo(Document target) {
     return value == null
         ? SingleProperty.remove(target, key)
-        : Optional.of(SingleProperty.set(target, key, value));
+        : Optional.of(SingleProperty.set(target, spellingIn(target), value));
+  }
+
+  /** Returns the key to set. Fails if it is unclear whether an existing key is meant. */
+  private String spellingIn(Document target) {
+    Set<String> keys = PropertyView.of(target).keySet();
+    Optional<String> existing = KeySpelling.find(keys, key);
+    if (existing.isPresent()) {
+      return existing.get();
+    }
+    List<String> alike = KeySpelling.alike(keys, key);
+    if (!alike.isEmpty()) {
+      throw new FormatException(
+          "The item has '%s', which Spring reads as the same key as '%s'. Set that key, or publish the whole file to have both."
+              .formatted(ParseStrings.shorten(alike.getFirst()), ParseStrings.shorten(key)));
+    }
+    return key;
   }
 }

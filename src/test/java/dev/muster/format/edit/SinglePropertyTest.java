@@ -7,8 +7,10 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import dev.muster.format.Format;
 import dev.muster.format.FormatException;
 import dev.muster.format.Property;
+import dev.muster.format.SourceText;
 import dev.muster.format.parse.Document;
 import dev.muster.format.parse.PropertyView;
+import dev.muster.format.parse.SpringYaml;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -286,11 +288,58 @@ class SinglePropertyTest {
         "merged.k | by a merge key",
         "base.k | used by an alias",
         "twice.a | in two spellings",
-        "only.one | the mapping would be null",
+        "only[0].one | the element would be null",
       })
   void rejectsRemovalsThatAreNotPossibleInPlace(String key, String reason) {
-    String text = YAML + "twice:\n  a: 1\ntwice.a: 2\nonly:\n  one: 1\n";
+    String text = YAML + "twice:\n  a: 1\ntwice.a: 2\nonly:\n- one: 1\n";
     assertThrows(FormatException.class, () -> remove(Format.YAML, text, key), reason);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "a:;  b:;    c: 1;# d;d: 2; | '# d;d: 2;'",
+        "a:;  b:;    c: 1;  d: 2; | a:;  d: 2;",
+        "a:;  b: {c: 1}; | a:;  b: {};",
+        "'# head;a:;  b:;    c: 1;' | '# head;'",
+        "a.b.c: 1;---;d: 2; | ---;d: 2;",
+      })
+  void aYamlBlockGoesWithItsLastKey(String text, String expected) {
+    Document first = Document.parseAll(Format.YAML, text.replace(';', '\n')).get(0);
+    assertEquals(expected, SingleProperty.remove(first, "a.b.c").orElseThrow().replace('\n', ';'));
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "1.10, STRING",
+    "12e3, STRING",
+    "1.5E3, STRING",
+    "0.1234567890123456789, STRING",
+    "9007199254740993, STRING",
+    "010, STRING",
+    "1_000, STRING",
+    "12:30, STRING",
+    "off, STRING",
+    "2027-01-10, STRING",
+    "1.0, DECIMAL",
+    "-0.25, DECIMAL",
+    "8080, INTEGER",
+    "true, BOOLEAN"
+  })
+  void springGetsTheTextThatWasTyped(String value, Property.ValueKind kind) {
+    for (String before : List.of("", "version:\n")) {
+      String text = set(Format.YAML, before, "version", value);
+      Property read = SpringYaml.read(new SourceText(text)).get(0).get("version");
+      assertEquals(List.of(value, kind), List.of(read.value(), read.kind()));
+    }
+  }
+
+  @Test
+  void aNumberStaysOneAndLosesNoDigit() {
+    assertEquals("a: 0.0001\n", set(Format.YAML, "a: 0.5\n", "a", "0.0001"));
+    assertEquals("a: 2.0\n", set(Format.YAML, "a: 1.9\n", "a", "2.0"));
+    assertThrows(FormatException.class, () -> set(Format.YAML, "a: 1.9\n", "a", "1.10"));
   }
 
   @Test

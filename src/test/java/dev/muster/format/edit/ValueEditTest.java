@@ -62,6 +62,36 @@ class ValueEditTest {
     assertRefused("do not tell them apart", text, edit("*", "d", "2"));
   }
 
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          orders.new-checkout=1;  | orders.newCheckout   | orders.new-checkout=2;
+          orders.newCheckout=1;   | orders.new_checkout  | orders.newCheckout=2;
+          my-hosts[0].max-age=1;  | myHosts[0].maxAge    | my-hosts[0].max-age=2;
+          a-b=1;aB=1;             | aB                   | a-b=1;aB=2;
+          b=1;#---;a-b=1;         | aB                   | b=1;#---;a-b=2;
+          aB=1;#---;a-b=1;        | aB                   | aB=2;#---;a-b=1;
+          a.b=1;                  | a-b                  | a.b=1;a-b=2;
+          paths[/a-b]=1;          | paths[/aB]           | paths[/a-b]=1;paths[/aB]=2;
+          """)
+  void setsTheFilesOwnSpellingOfAKey(String text, String key, String expected) {
+    assertEquals(expected, apply(text, new ValueEdit(key, "2", DocumentChoice.ANY)));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"users.ann=1, users.Ann", "new-checkout=1, newcheckout", "a-b=1;a_b=1, aB"})
+  void refusesAKeyThatMayOrMayNotBeAnExistingOne(String text, String key) {
+    assertRefused("Spring reads as the same key", text, edit("*", key, "2"));
+  }
+
+  @Test
+  void removesOnlyTheExactKey() {
+    Documents documents = Documents.parse(Format.PROPERTIES, "a-b=1".getBytes(UTF_8));
+    assertTrue(ValueEdit.applyAll(documents, List.of(edit("*", "aB", null))).isEmpty());
+  }
+
   @Test
   void noEditRedirectsAnother() {
     String key = "spring.config.activate.on-profile";

@@ -111,8 +111,11 @@ class PropertiesResourceTest {
         .delete(property(namespace, "app.yaml", "b"))
         .then()
         .statusCode(412);
+    given().delete(property(namespace, "app.yaml", "b")).then().statusCode(200);
+    given().get(Http.itemPath(namespace, "app.yaml")).then().body(equalTo("# one\n"));
+    publish(namespace, "list.yaml", "b: [1]\n");
     given()
-        .delete(property(namespace, "app.yaml", "b"))
+        .delete(property(namespace, "list.yaml", "b[0]"))
         .then()
         .statusCode(422)
         .body("code", equalTo("inapplicable-change"));
