@@ -52,7 +52,7 @@ export function PropertyMatrix({
   /** Names what the highlighted cells differ from. */
   baseline: string;
 }) {
-  const { can, canWithin } = usePermissions();
+  const { canWithin } = usePermissions();
   const [search, setSearch] = useUrlState("search");
   const [only, setOnly] = useUrlState("only");
   const [inspected, setInspected] = useUrlState("key");
@@ -92,7 +92,7 @@ export function PropertyMatrix({
     (name) =>
       namespaces.length > 1 &&
       columns.every(isPlain) &&
-      can("publish", resourceIn(name, "configs")),
+      canWithin("publish", resourceIn(name, "configs")),
   );
   const pickColumn: Column<Row> = {
     name: "Pick",

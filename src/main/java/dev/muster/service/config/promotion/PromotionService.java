@@ -1,5 +1,6 @@
 package dev.muster.service.config.promotion;
 
+import dev.muster.access.permission.Verb;
 import dev.muster.config.change.request.Submission;
 import dev.muster.config.history.Origin;
 import dev.muster.config.promotion.Pick;
@@ -7,6 +8,7 @@ import dev.muster.config.promotion.Promotion;
 import dev.muster.config.transfer.Bundle;
 import dev.muster.config.transfer.TransferHarms;
 import dev.muster.service.Action;
+import dev.muster.service.Addresses;
 import dev.muster.service.Call;
 import dev.muster.service.Versioned;
 import dev.muster.service.config.transfer.ChangeOptions;
@@ -29,16 +31,27 @@ public class PromotionService {
     this.changes = changes;
   }
 
-  /** Requires the same permissions as a copy. A dry run's version covers both namespaces. */
+  /**
+   * The caller must be allowed to read each picked item in both namespaces, because the result
+   * shows the contents, and to publish it in the destination. A dry run's version covers both.
+   */
   public Uni<Versioned<Transfer>> promote(
       Call call, String from, String to, List<Pick> picks, TransferOptions options) {
     return transfers.between(
-        call,
-        Action.CONFIG_PROMOTE,
         from,
         to,
         options,
+        () ->
+            call.perform(options.dryRun() ? Action.IMPORT_OR_COPY_DRY_RUN : Action.CONFIG_PROMOTE)
+                .requiringWithin(Verb.PUBLISH, Addresses.configs(to))
+                .requiringWithin(Verb.READ, Addresses.configs(to))
+                .requiringWithin(Verb.READ, Addresses.configs(from)),
         state -> {
+          for (Pick pick : picks) {
+            call.require(Verb.PUBLISH, Addresses.item(to, pick.item()));
+            call.require(Verb.READ, Addresses.item(to, pick.item()));
+            call.require(Verb.READ, Addresses.item(from, pick.item()));
+          }
           Promotion promotion = Promotion.of(state, from, to, picks);
           var source = new Transfer.Source("namespace " + from, List.of(), promotion.warnings());
           ChangeOptions change = options.change().withDefaultRollout(state, to);

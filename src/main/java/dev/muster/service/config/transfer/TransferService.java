@@ -35,6 +35,7 @@ import jakarta.inject.Singleton;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 /** Exports, imports and copies many items. Only a few transfers run at once, to bound memory. */
 @Singleton
@@ -110,11 +111,12 @@ public class TransferService {
   public Uni<Versioned<Transfer>> copy(
       Call call, String from, String to, String prefix, TransferOptions options) {
     return between(
-        call,
-        Action.CONFIG_COPY,
         from,
         to,
         options,
+        () ->
+            operation(call, Action.CONFIG_COPY, Addresses.configs(to), options)
+                .requiring(Verb.READ, Addresses.configs(from)),
         state -> {
           Bundle bundle = read(state, from, prefix);
           if (!prefix.isEmpty() && bundle.items().isEmpty() && bundle.skipped().isEmpty()) {
@@ -134,13 +136,16 @@ public class TransferService {
         });
   }
 
-  /** Authorizes and runs a transfer between two namespaces. A dry run's version covers both. */
+  /**
+   * Authorizes and runs a transfer between two namespaces. A dry run's version covers both.
+   *
+   * @param operation is called once both names are known to be valid
+   */
   public Uni<Versioned<Transfer>> between(
-      Call call,
-      Action action,
       String from,
       String to,
       TransferOptions options,
+      Supplier<ServiceOperation> operation,
       Function<State, Uni<Versioned<Transfer>>> work) {
     NamespaceChecks.requireName(to);
     if (!NamespaceNodes.isName(from)) {
@@ -149,9 +154,7 @@ public class TransferService {
     if (from.equals(to)) {
       throw MusterException.invalidParameter("from", "must differ from the destination namespace");
     }
-    return operation(call, action, Addresses.configs(to), options)
-        .requiring(Verb.READ, Addresses.configs(from))
-        .run(() -> limit.run(() -> run(from, to, options, work)));
+    return operation.get().run(() -> limit.run(() -> run(from, to, options, work)));
   }
 
   /**
