@@ -142,7 +142,7 @@ class ArchitectureTest {
       store.replicated store.session store.watch version
       migration backup compat store.core
       setup certificate access.token config.secret
-      cli certificate backup config.effective config.harm config.transfer discovery format migration setup store.core
+      cli certificate backup config.effective config.harm config.transfer config.validation discovery format migration setup store.core
       boot certificate access audit backup bridge cli compat config coordination discovery gitsource outbound \
       outbox protocol service store subscription supervision upgrade webhook
       """

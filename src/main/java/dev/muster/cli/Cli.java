@@ -22,11 +22,13 @@ import dev.muster.cli.cluster.SetupCommand;
 import dev.muster.cli.completion.Completion;
 import dev.muster.cli.config.ApplyCommand;
 import dev.muster.cli.config.ConfigCommands;
+import dev.muster.cli.config.DiffCommand;
 import dev.muster.cli.config.ExportCommand;
 import dev.muster.cli.config.ImportCommand;
 import dev.muster.cli.config.NamespaceCommands;
 import dev.muster.cli.config.PromoteCommand;
 import dev.muster.cli.config.SearchCommand;
+import dev.muster.cli.config.ValidateCommand;
 import dev.muster.cli.context.ContextCommands;
 import dev.muster.cli.discovery.DeregisterCommand;
 import dev.muster.cli.discovery.DrainCommand;
@@ -101,6 +103,7 @@ public final class Cli {
     subcommands.add("config", () -> new ConfigCommands(connection, terminal));
     subcommands.add("app", () -> new AppCommands(connection, terminal));
     subcommands.add("restarts", () -> new RestartCommands(connection, terminal));
+    subcommands.add("validate", () -> new ValidateCommand(terminal));
     subcommands.add("apply", () -> new ApplyCommand(connection, terminal));
     subcommands.add("export", () -> new ExportCommand(connection, terminal));
     subcommands.add("import", () -> new ImportCommand(connection, terminal));
@@ -108,6 +111,7 @@ public final class Cli {
     subcommands.add("changes", () -> new ChangesCommand(connection, terminal));
     subcommands.add("rollback", () -> new RollbackCommand(connection, terminal));
     subcommands.add("source", () -> new SourceCommands(connection, terminal));
+    subcommands.add("diff", () -> new DiffCommand(connection, terminal));
     subcommands.add("promote", () -> new PromoteCommand(connection, terminal));
     subcommands.add("request", () -> new RequestCommands(connection, terminal));
     subcommands.add("rollout", () -> new RolloutCommands(connection, terminal));
@@ -163,6 +167,7 @@ public final class Cli {
         connection,
         "server",
         "setup",
+        "validate",
         "completion",
         "backup verify",
         "restore cluster",

@@ -29,8 +29,11 @@ final class Subcommands {
             || arguments.contains("--help")
             || (arguments.stream().noneMatch(factories::containsKey)
                 && !arguments.contains("--version"));
+    // After a leading command, as in "config diff", another command's name means something else.
+    boolean leads = !arguments.isEmpty() && factories.containsKey(arguments.getFirst());
+    List<String> candidates = leads ? arguments.subList(0, 1) : arguments;
     factories.forEach((name, factory) -> {
-      int next = arguments.indexOf(name) + 1;
+      int next = candidates.indexOf(name) + 1;
       if (listsCommands || (next > 0 && next == arguments.size())) {
         root.addSubcommand(name, factory.get());
       } else if (next > 0) {

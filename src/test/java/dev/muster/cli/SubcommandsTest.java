@@ -41,7 +41,7 @@ class SubcommandsTest {
           throw new AssertionError("The arguments do not name this command.");
         });
     var root = new CommandLine(CommandSpec.create());
-    subcommands.register(root, List.of("group", "first"));
+    subcommands.register(root, List.of("group", "first", "unused"));
 
     assertEquals(Set.of("first"), root.getSubcommands().get("group").getSubcommands().keySet());
     assertEquals(7, root.execute("group", "first"));

@@ -183,6 +183,40 @@ class TeamRoleTest extends CliFixture {
     assertEquals("pool: 9\n", ok("config", "get", "storefront.yml").out());
   }
 
+  @Test
+  void comparingAndPromotingNeedOnlyTheItemsThatTheyConcern() throws IOException {
+    ok("apply", files);
+    environment.put("MUSTER_TOKEN", admin);
+    String staging = namespace + "-staging";
+    ok("namespace", "create", staging);
+    List<String> readable = List.of("storefront.yml", "storefronts.yml", "application.yml");
+    for (String item : readable) {
+      ok("config", "put", item, file("staged", "pool: 9\n"), "-n", staging);
+      String grant = "read:/namespaces/" + staging + "/configs/" + item;
+      ok("role", "put", staging + "-" + item, "--grant", grant);
+    }
+    ok("config", "put", "storefront-prod.yml", file("staged", "pool: 9\n"), "-n", staging);
+    Stream<String> roles = readable.stream().map(item -> "--role=" + staging + "-" + item);
+    String[] create =
+        Stream.concat(Stream.of("token", "create", staging, "--role", namespace), roles)
+            .toArray(String[]::new);
+    environment.put("MUSTER_TOKEN", ok(create).out().strip());
+
+    // An item that is hidden on one side is not said to be missing there.
+    Run diff = exits(3, "diff", namespace, staging, "--json");
+    assertEquals(
+        List.of("application.yml", "storefront.yml"), diff.json().findValuesAsText("name"));
+    assertContains("Only the items that you may read", diff.err());
+
+    for (String item : List.of("storefronts.yml", "application.yml", "storefront-prod.yml")) {
+      assertDenied("promote", "--from", staging, "storefront.yml", item, "--dry-run");
+      assertDenied("promote", "--from", staging, "storefront.yml", "--key", item, "pool");
+    }
+    assertEquals("pool: 8\n", ok("config", "get", "storefront.yml").out());
+    ok("promote", "--from", staging, "--key", "storefront.yml", "pool");
+    assertEquals("pool: 9\n", ok("config", "get", "storefront.yml").out());
+  }
+
   private void assertDenied(String... arguments) {
     assertContains("Permission denied", exits(1, arguments).err());
   }

@@ -42,6 +42,8 @@ class NativeProcessIT {
         .shell(
             """
             mkdir files && printf 'a: 1' >files/größe.yaml
+            printf '{"required": ["a"]}' >schema.json
+            muster validate files --schema größe.yaml=schema.json
             muster apply files -m 'Größe'
             muster backup save saved
             muster backup verify saved

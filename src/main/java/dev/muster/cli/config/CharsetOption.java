@@ -7,10 +7,10 @@ import picocli.CommandLine.Option;
 
 /** The charset of the files that a command sends. */
 public final class CharsetOption {
-  @Option(
-      names = "--charset",
-      paramLabel = "NAME",
-      description = "The charset of text that is not UTF-8, such as ISO-8859-1 or GBK.")
+  static final String DESCRIPTION =
+      "The charset of text that is not UTF-8, such as ISO-8859-1 or GBK.";
+
+  @Option(names = "--charset", paramLabel = "NAME", description = DESCRIPTION)
   @Nullable String name;
 
   /** Adds the option to an entry of a change request. */

@@ -7,6 +7,7 @@ import dev.muster.cli.api.ApiRequest;
 import dev.muster.cli.api.CliException;
 import dev.muster.cli.api.ConnectionOptions;
 import dev.muster.cli.api.ExitCodes;
+import dev.muster.cli.completion.NameList;
 import dev.muster.cli.output.SecretMask;
 import dev.muster.cli.output.Terminal;
 import dev.muster.cli.plan.AttributionOptions;
@@ -24,6 +25,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.List;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -44,8 +46,33 @@ public record ConfigCommands(ConnectionOptions connection, Terminal terminal) {
             connection.request("GET"),
             "items",
             () -> connection.request("GET", "configs").param("prefix", prefix));
-    terminal.list(items, "name", "revision", "size", "modified");
+    List<JsonNode> secrets =
+        items.rows().valueStream().filter(item -> item.path("secret").asBoolean()).toList();
+    secrets.forEach(secret -> addContentModified(api, (ObjectNode) secret));
+    if (secrets.isEmpty()) {
+      terminal.list(items, "name", "revision", "size", "modified");
+    } else {
+      terminal.list(items, "name", "revision", "size", "modified", "secret", "contentModified");
+    }
     noteRollouts(api, name -> prefix == null || name.startsWith(prefix));
+  }
+
+  /**
+   * Adds when a secret was last rotated, which a new owner or name is not. Adds nothing if its
+   * recent releases do not show that.
+   */
+  private void addContentModified(ApiClient api, ObjectNode secret) {
+    if (secret.path("modified").equals(secret.path("created"))) {
+      secret.set("contentModified", secret.path("modified"));
+      return;
+    }
+    api.json(request("GET", "history", secret.path("name").asText()).param("limit", 20))
+        .path("releases")
+        .valueStream()
+        .filter(release -> !release.path("action").asText().equals("described"))
+        .filter(release -> !release.hasNonNull("renamedFrom") && !release.hasNonNull("renamedTo"))
+        .findFirst()
+        .ifPresent(release -> secret.set("contentModified", release.path("at")));
   }
 
   @Command(description = "Print an item.")
@@ -123,34 +150,21 @@ public record ConfigCommands(ConnectionOptions connection, Terminal terminal) {
       @Parameters(paramLabel = "KEY", description = "Such as db.url or hosts[0].") String key,
       @Parameters(paramLabel = "VALUE", description = "The value, or - for standard input.")
           String argument,
-      @Option(
-              names = "--document",
-              paramLabel = "PROFILES",
-              description = "The document for these profiles, or * for the one without any.")
-          @Nullable String document,
-      @Option(names = "--line", description = "The document with this line. Needs --if-revision.")
-          @Nullable Integer line,
-      @Option(names = "--if-revision", description = "Require this revision.")
-          @Nullable Long revision,
+      @Mixin PropertyWrite.Options property,
       @Mixin ItemWrite.Options options)
       throws IOException {
     String value = argument.equals("-") ? valueFromInput() : argument;
-    ApiRequest direct =
-        request("PUT", "properties", item)
-            .param("key", key)
-            .param("document", document)
-            .param("line", line)
-            .header("Content-Type", "text/plain; charset=utf-8")
-            .ifMatch(revision)
-            .body(BodyPublishers.ofString(value));
-    ObjectNode change = ApiClient.JSON.createObjectNode().put("item", item).put("base", revision);
-    change
-        .putObject("property")
-        .put("key", key)
-        .put("value", value)
-        .put("document", document)
-        .put("line", line);
-    return new ItemWrite(connection, terminal, options).run(direct, change);
+    return new PropertyWrite(connection, terminal, item, key, property).set(value, options);
+  }
+
+  @Command(description = "Remove one value of a YAML, JSON or properties item, and keep the rest.")
+  int unset(
+      @Parameters(paramLabel = "ITEM") String item,
+      @Parameters(paramLabel = "KEY", description = "Such as db.url.") String key,
+      @Mixin PropertyWrite.Options property,
+      @Mixin ItemWrite.Options options)
+      throws IOException {
+    return new PropertyWrite(connection, terminal, item, key, property).unset(options);
   }
 
   /** Reads a value without its last line end. No input means that the pipe's source has failed. */
@@ -163,12 +177,36 @@ public record ConfigCommands(ConnectionOptions connection, Terminal terminal) {
     return value;
   }
 
-  @Command(description = "Delete an item. Its history is kept.")
-  int delete(@Parameters(paramLabel = "ITEM") String item, @Mixin ItemWrite.Options options)
+  @Command(description = "Delete an item, or a folder's items as one change. The history is kept.")
+  int delete(
+      @Parameters(paramLabel = "ITEM", description = "An item, or a folder with a final slash.")
+          String name,
+      @Option(names = "--dry-run", description = "Show a folder's plan without applying it.")
+          boolean dryRun,
+      @Mixin ItemWrite.Options options)
       throws IOException {
-    ObjectNode change = ApiClient.JSON.createObjectNode().put("item", item).put("delete", true);
-    return new ItemWrite(connection, terminal, options)
-        .run(request("DELETE", "configs", item), change);
+    if (name.endsWith("/")) {
+      ApiRequest request = request("POST", "delete-folder", name.substring(0, name.length() - 1));
+      return options
+          .toPlan(dryRun)
+          .runWithNotice(connection, terminal, options.attribution.applyTo(request));
+    }
+    if (dryRun) {
+      throw new CliException("--dry-run needs a folder, whose name ends with a slash.");
+    }
+    ObjectNode change = ApiClient.JSON.createObjectNode().put("item", name).put("delete", true);
+    try {
+      return new ItemWrite(connection, terminal, options)
+          .run(request("DELETE", "configs", name), change);
+    } catch (CliException failure) {
+      // A name can be both an item and a folder, and a repeated deletion must not take the folder.
+      if (failure.hasCode("unknown-item")
+          && !NameList.ITEMS.read(connection, name + "/").isEmpty()) {
+        terminal.note(
+            "%1$s is a folder. To delete all of its items, name it as %1$s/.".formatted(name));
+      }
+      throw failure;
+    }
   }
 
   @Command(description = "Rename an item or a folder, as one change. Nothing is overwritten.")

@@ -60,8 +60,13 @@ final class EditableText {
     return TextEncoding.encodeLike(original, charset, withOriginalLineEnds(edited));
   }
 
-  /** An item with both kinds of line ends, or with none, takes those that the editor has saved. */
-  private String withOriginalLineEnds(String edited) {
+  /**
+   * Editors such as vim end the last line when they save, which would change a password. That line
+   * end stays only if the item has one. An item with both kinds of line ends, or with none, takes
+   * the kind that the editor has saved.
+   */
+  private String withOriginalLineEnds(String saved) {
+    String edited = text.endsWith("\n") ? saved : saved.replaceFirst("\r?\n\\z", "");
     boolean hasCrLf = text.contains("\r\n");
     if (hasCrLf == BARE_LF.matcher(text).find()) {
       return edited;

@@ -53,6 +53,11 @@ record ItemWrite(
     @Mixin WaitOptions wait = new WaitOptions();
 
     @Mixin AttributionOptions attribution = new AttributionOptions();
+
+    /** Returns these options for a change of several items. */
+    PlanOptions toPlan(boolean dryRun) {
+      return PlanOptions.of(dryRun, review, steps, bake, allow, wait);
+    }
   }
 
   /**

@@ -1,14 +1,11 @@
 package dev.muster.cli.config;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.muster.cli.api.ApiRequest;
 import dev.muster.cli.api.CliException;
 import dev.muster.cli.api.ConnectionOptions;
-import dev.muster.cli.api.ExitCodes;
 import dev.muster.cli.output.Terminal;
 import dev.muster.cli.plan.AttributionOptions;
 import dev.muster.cli.plan.PlanOptions;
-import dev.muster.cli.plan.PlanText;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -96,26 +93,18 @@ public final class PromoteCommand implements Callable<Integer> {
     return picks;
   }
 
+  /** Lists what can be promoted, which no secret can. */
   private int listDifferences() throws IOException {
-    JsonNode differences =
-        new NamespaceDiff(connection.open(), from, connection.namespace()).differences();
-    List<String> lines = new ArrayList<>();
-    for (JsonNode item : differences) {
-      lines.add(item.path("action").asText() + " " + item.path("name").asText());
-      if (item.hasNonNull("note")) {
-        lines.add("  " + item.path("note").asText());
-      }
-      for (JsonNode key : item.path("keys")) {
-        lines.add(
-            PlanText.change(
-                key.path("key").asText(), key.at("/before/value"), key.at("/after/value")));
-      }
-    }
-    terminal.result(differences, String.join("\n", lines));
+    var diff = new NamespaceDiff(connection.open(), connection.namespace(), from);
+    int exitCode =
+        diff.print(
+            terminal,
+            diff.differences().stream().filter(item -> !item.has("secret")).toList(),
+            item -> item.path("action").asText() + " " + item.path("name").asText());
     terminal.note(
-        differences.isEmpty()
-            ? "The items have the same content. Secrets are not compared."
+        exitCode == 0
+            ? "The items have the same content. 'muster diff' also lists the secrets that one lacks."
             : "Nothing was changed. Name the items, or keys with --key ITEM KEY, to promote them.");
-    return differences.isEmpty() ? 0 : ExitCodes.CHECK_FAILED;
+    return exitCode;
   }
 }

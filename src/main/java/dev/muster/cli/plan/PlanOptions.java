@@ -53,6 +53,24 @@ public final class PlanOptions {
 
   @Mixin public WaitOptions wait = new WaitOptions();
 
+  /** Returns the options of a command that declares only these. */
+  public static PlanOptions of(
+      boolean dryRun,
+      boolean review,
+      @Nullable String steps,
+      @Nullable String bake,
+      AllowOption allow,
+      WaitOptions wait) {
+    var options = new PlanOptions();
+    options.dryRun = dryRun;
+    options.review = review;
+    options.steps = steps;
+    options.checks.bake = bake;
+    options.allow = allow;
+    options.wait = wait;
+    return options;
+  }
+
   /** Returns whether any of the options can lead to a change request. */
   public boolean mayOpenRequest() {
     return review || reviewIfRequired || (steps != null && !steps.equals("none"));

@@ -181,6 +181,19 @@ class EditAndSetTest extends EditFixture {
   }
 
   @Test
+  void theLineEndThatAnEditorAddsIsNoChange() throws IOException {
+    put("db-password", "text/plain", "tulip7".getBytes(UTF_8));
+    editorSaves("tulip7\n");
+    assertContains("unchanged", ok("config", "edit", "db-password").out());
+    editorSaves("tulip8\r\n");
+    ok("config", "edit", "db-password");
+    assertEquals("tulip8", ok("config", "get", "db-password").out());
+    editorSaves("tulip8\n\n");
+    ok("config", "edit", "db-password");
+    assertEquals("tulip8\n", ok("config", "get", "db-password").out());
+  }
+
+  @Test
   void whatCannotBeConvertedIsRefused() throws IOException {
     put("logo.bin", "application/octet-stream", new byte[] {1, 0, 2});
     assertContains("not text", exits(1, "config", "edit", "logo.bin").err());
@@ -288,6 +301,29 @@ class EditAndSetTest extends EditFixture {
     exits(1, "config", "set", "missing.yaml", "db.pool", "2");
     ok("config", "set", "cart.yaml", "db.host", "Köln");
     assertContains("host: \"Köln\" # primary", published());
+  }
+
+  @Test
+  void setSaysWhichKeyItHasSet() {
+    assertContains(
+        "db.max-idle is a new key", ok("config", "set", "cart.yaml", "db.max-idle", "1").err());
+    assertContains(
+        "the existing key db.max-idle", ok("config", "set", "cart.yaml", "db.maxIdle", "2").err());
+    assertEquals(usedNamespace(), ok("config", "set", "cart.yaml", "db.max-idle", "2").err());
+    ok("config", "set", "cart.yaml", "version", "1.10");
+    assertEquals(CART + "  max-idle: 2\nversion: \"1.10\"\n", published());
+  }
+
+  @Test
+  void unsetRemovesOnlyItsKey() {
+    ok("config", "set", "cart.yaml", "mail.host", "mx");
+    ok("config", "unset", "cart.yaml", "mail.host");
+    assertEquals(CART, published());
+    exits(1, "config", "unset", "cart.yaml", "mail.host");
+    exits(1, "config", "unset", "cart.yaml", "db.pool", "--if-revision", "1");
+    ok("config", "unset", "cart.yaml", "db.pool", "--review");
+    assertContains("-  pool: 8", ok("request", "show", "1").out());
+    assertEquals(CART, published());
   }
 
   @Test

@@ -9,6 +9,7 @@ import dev.muster.cluster.Await;
 import dev.muster.protocol.rest.TokensOnly;
 import io.quarkus.test.junit.QuarkusTest;
 import io.quarkus.test.junit.TestProfile;
+import io.restassured.RestAssured;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -51,6 +52,50 @@ class SecretEditsTest extends EditFixture {
   void publish() throws IOException {
     ok("config", "put", "cart.yaml", file("plain", "password: dev\n"));
     ok("config", "put", SECRET, file("secret", "password: hunter2\n"), "--secret");
+  }
+
+  @Test
+  void diffListsTheSecretsThatOnlyOneNamespaceHas() throws IOException {
+    String other = namespace + "-other";
+    String content = file("other", "password: hunter3\n");
+    ok("namespace", "create", other);
+    ok("config", "put", "both.txt", file("own", "hunter4"), "--secret");
+    for (String item : new String[] {"both.txt", "cart.yaml"}) {
+      ok("config", "put", item, content, "--secret", "-n", other);
+    }
+    assertEquals(
+        """
+        only in %s: cart-prod.yaml (secret)
+        differs: cart.yaml (secret)
+          It is a secret only in %s.
+        """
+            .formatted(namespace, other),
+        exits(3, "diff", namespace, other).out());
+  }
+
+  @Test
+  void theListSaysWhenASecretWasLastRotated() throws IOException {
+    assertEquals(latestRelease(), contentModified(SECRET));
+    ok("config", "put", SECRET, file("secret", "password: hunter3\n"));
+    String rotated = latestRelease();
+    RestAssured.given()
+        .header("Authorization", "Bearer " + Files.readString(Path.of(tokenFile)).strip())
+        .contentType("application/json")
+        .body("{\"owner\": \"ann\"}")
+        .put(api("/metadata/" + SECRET))
+        .then()
+        .statusCode(200);
+    assertEquals(rotated, contentModified(SECRET));
+    assertContains("true    " + rotated, ok("config", "list").out());
+    assertEquals("", contentModified("cart.yaml"));
+  }
+
+  private String latestRelease() throws IOException {
+    return ok("config", "history", SECRET, "--json").json().at("/0/at").asText();
+  }
+
+  private String contentModified(String item) throws IOException {
+    return ok("config", "list", item, "--json").json().at("/0/contentModified").asText();
   }
 
   @Test

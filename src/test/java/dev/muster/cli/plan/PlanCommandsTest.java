@@ -192,6 +192,42 @@ class PlanCommandsTest extends CliFixture {
   }
 
   @Test
+  void diffComparesTwoNamespaces() {
+    String other = Http.createNamespace();
+    Http.put(other, "web.yaml", "timeout: 9\n");
+    Http.put(other, "new.txt", "x");
+    assertEquals(
+        """
+        only in %s: new.txt
+        only in %s: web+zone-a.yaml
+        differs: web.yaml
+          timeout: "5" -> "9"
+        """
+            .formatted(other, namespace),
+        exits(3, "diff", namespace, other).out());
+    assertEquals("[]\n", ok("diff", other, other, "--json").out());
+    exits(1, "diff", namespace, "absent");
+  }
+
+  @Test
+  void deletesAFolderOnlyIfItIsNamedAsOne() throws IOException {
+    for (String item : new String[] {"old/a.txt", "old/deep/b.txt", "older.txt"}) {
+      Http.put(namespace, item, "x");
+    }
+    assertContains("name it as old/", exits(1, "config", "delete", "old").err());
+    exits(1, "config", "delete", "older.txt", "--dry-run");
+    assertContains("delete old/deep/b.txt", ok("config", "delete", "old/", "--dry-run").out());
+    assertContains("Opened change request", ok("config", "delete", "old/", "--review").out());
+    assertEquals(3, ok("config", "list", "old", "--json").json().size());
+
+    assertContains("2 deleted", ok("config", "delete", "old/", "--bake", "0s", "-m", "Gone").out());
+    assertEquals(1, ok("config", "list", "old", "--json").json().size());
+    assertContains("Gone", ok("config", "history", "old/a.txt").out());
+    exits(1, "config", "delete", "old/");
+    exits(1, "config", "delete", "/");
+  }
+
+  @Test
   void explainsADiffOfLineEndings() throws IOException {
     file("files/web.yaml", "timeout: 6\r\n");
     assertFalse(ok("apply", files, "--dry-run").err().contains("line endings"));

@@ -1,11 +1,11 @@
-package dev.muster.cli.reader;
+package dev.muster.error;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-class ApplicationTypoTest {
+class EditDistanceTest {
   @ParameterizedTest
   @CsvSource({
     "crat, cart, true",
@@ -24,6 +24,6 @@ class ApplicationTypoTest {
     "cart-api, cart, false"
   })
   void aTypoIsOneSlipOfTheKeyboard(String typed, String known, boolean expected) {
-    assertEquals(expected, ApplicationTypo.isTypo(typed, known));
+    assertEquals(expected, EditDistance.isTypo(typed, known));
   }
 }
