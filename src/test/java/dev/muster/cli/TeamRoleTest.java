@@ -151,11 +151,13 @@ class TeamRoleTest extends CliFixture {
     assertContains("hunter2-9", ok("apply", files, "--dry-run", "--json").out());
     environment.put("MUSTER_TOKEN", team);
 
+    // The last content would break the other team's application, and is refused.
     for (String content :
         List.of(
             "pool: 9\n", "other: 1\n", "muster.include: storefront-admin.yml\npool: ${hidden}\n")) {
       file("in/storefront.yml", content);
-      String plan = ok("apply", files, "--dry-run", "--json").out();
+      Run run = exits(content.contains("hidden") ? 3 : 0, "apply", files, "--dry-run", "--json");
+      String plan = run.out() + run.err();
       assertFalse(plan.contains("hunter2") || plan.contains("storefronts"), plan);
     }
   }

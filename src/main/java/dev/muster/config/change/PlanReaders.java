@@ -48,19 +48,18 @@ public final class PlanReaders {
         plan.planner().secrets(),
         new ChangeImpact.Terms(
             dropped,
-            () -> survivingCanaries(plan),
+            () -> survivingCanaries(plan, edited),
             item -> standIn(plan.changeSet(), item, edited.contains(item))));
   }
 
   /** Returns the items of the rollouts that go on after a plan. */
-  private static Set<String> survivingCanaries(Plan plan) {
-    Set<String> items = plan.steps().stream().map(Plan.Step::item).collect(Collectors.toSet());
+  private static Set<String> survivingCanaries(Plan plan, Set<String> edited) {
     Set<Path> ended =
         plan.endedRollouts().stream().map(ChangeRollout::path).collect(Collectors.toSet());
     return ChangeRollout.list(plan.state(), plan.namespace()).stream()
         .filter(rollout -> !rollout.first().isHalted() && !ended.contains(rollout.path()))
         .map(ChangeRollout::itemNames)
-        .filter(names -> Collections.disjoint(items, names))
+        .filter(names -> Collections.disjoint(edited, names))
         .flatMap(List::stream)
         .collect(Collectors.toSet());
   }

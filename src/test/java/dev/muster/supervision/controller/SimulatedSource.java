@@ -1,5 +1,7 @@
 package dev.muster.supervision.controller;
 
+import static dev.muster.config.harm.Harm.DROP;
+
 import dev.muster.config.application.ChangeAnalysis;
 import dev.muster.config.change.Blocker;
 import dev.muster.config.change.ItemChange;
@@ -48,12 +50,14 @@ final class SimulatedSource implements ChangeSource {
     this.backlog = new Backlog(List.of(), List.of(), fleet.store.local().revision(), false);
   }
 
-  /** Commits a file, or its deletion for null, and syncs. */
+  /** Commits a file, or its intended deletion for null, and syncs. */
   void commit(String item, Content content) {
     files.put(item, content);
     State state = fleet.store.local();
     var commit = new Origin.GitCommit("%040x".formatted(++commits), "ann", "Change " + item);
-    var change = PendingChange.of(List.of(item), List.of(commit.id()));
+    var change =
+        PendingChange.of(List.of(item), List.of(commit.id()))
+            .allowing(content == null ? Set.of(DROP) : Set.of());
     sync(update(state).applyTo(backlog).plus(List.of(change), List.of(commit), state.revision()));
   }
 
