@@ -1,6 +1,9 @@
 package dev.muster.cluster;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static java.util.stream.Collectors.joining;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -21,6 +24,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -96,12 +100,21 @@ class MonitoringIT {
               "http://127.0.0.1:" + collector.getAddress().getPort())
           .start()
           .awaitReady();
+      send(node, "GET", "/v1/kv/a?token=hunter2&raw");
+      send(node, "POST", "/nacos/v1/auth/login?username=a&password=hunter2");
       send(node, "PUT", "/api/v1/namespaces/shop");
       Await.until(
           Duration.ofSeconds(30),
           () -> "the span is exported",
           () ->
               exports.stream().anyMatch(body -> HexFormat.of().formatHex(body).contains(TRACE_ID)));
+
+      Supplier<String> spans =
+          () -> exports.stream().map(body -> new String(body, ISO_8859_1)).collect(joining());
+      Await.until(
+          "the queries are exported",
+          () -> spans.get().contains("token=") && spans.get().contains("password="));
+      assertFalse(spans.get().contains("hunter2"));
 
       String metrics = send(node, "GET", "/q/metrics");
       for (String file : List.of("alerts.yaml", "grafana-dashboard.json")) {
