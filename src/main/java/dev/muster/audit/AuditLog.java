@@ -33,6 +33,9 @@ public final class AuditLog implements AutoCloseable {
 
   private static final long CLOSE_SECONDS = 5;
 
+  /** How often an idle log tries to record a loss, which shows that it is writable again. */
+  private static final Duration RETRY_INTERVAL = Duration.ofSeconds(1);
+
   private final Path directory;
   private final AuditWriter writer;
   private final AuditFailureLimiter failureLimiter = new AuditFailureLimiter();
@@ -60,6 +63,7 @@ public final class AuditLog implements AutoCloseable {
     log.fsyncThread.repeat(Duration.ofMillis(AuditLimits.FSYNC_INTERVAL_MILLIS), log::fsync);
     log.fsyncThread.repeat(
         Duration.ofMillis(AuditLimits.FAILURE_WINDOW_MILLIS), log::endFailureWindow);
+    log.writerThread.repeat(RETRY_INTERVAL, log::writeQueued);
     return log;
   }
 
@@ -165,10 +169,10 @@ public final class AuditLog implements AutoCloseable {
 
   private void writeQueued() {
     List<QueuedEntry> batch = drainQueue();
-    if (batch.isEmpty()) {
+    int lostCount = lost.get();
+    if (batch.isEmpty() && lostCount == 0) {
       return;
     }
-    int lostCount = lost.get();
     List<AuditEntry> entries = new ArrayList<>(batch.size() + 1);
     if (lostCount > 0) {
       entries.add(AuditEntry.system(AuditLine.LOSS_ACTION, countFacts(lostCount)));
@@ -230,6 +234,11 @@ public final class AuditLog implements AutoCloseable {
     }
   }
 
+  /** Returns the number of entries that were lost since the log was last writable. */
+  public int lostRecords() {
+    return lost.get();
+  }
+
   /** Searches the log. Blocks while it reads files. */
   AuditSearchResult search(AuditQuery query) throws IOException {
     return AuditSearch.search(directory, query);
@@ -240,7 +249,16 @@ public final class AuditLog implements AutoCloseable {
    * Blocks while it reads all files, but does not block writers.
    */
   ChainVerification verify(@Nullable ChainHead checkpoint) throws IOException {
-    return ChainVerifier.verify(writer, checkpoint);
+    // Read first: a loss that is no longer counted is in the files, where it shows as a gap.
+    int lostCount = lost.get();
+    ChainVerification found = ChainVerifier.verify(writer, checkpoint);
+    return lostCount == 0 || !found.fault().isEmpty()
+        ? found
+        : new ChainVerification(
+            found.first(),
+            found.last(),
+            "The log cannot be written. Records lost so far: " + lostCount + ".",
+            found.gaps());
   }
 
   /** Returns the newest record that is fsynced. */

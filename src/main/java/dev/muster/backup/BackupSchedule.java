@@ -24,6 +24,7 @@ import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jboss.logging.Logger;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Saves a backup at a fixed interval and deletes the oldest ones. The file names are its only
@@ -32,7 +33,9 @@ import org.jboss.logging.Logger;
  *
  * <p>A file's name ends with the start of its cluster's identity. The last backup of every other
  * identity is kept, so that a cluster that has started empty or from an old backup never deletes
- * the only copy of its predecessor's data.
+ * the only copy of its predecessor's data. While a cluster has such a {@link #predecessor} and was
+ * not restored, its own files end in {@code .unconfirmed}, so that no script takes one of them for
+ * the newest backup.
  */
 public final class BackupSchedule {
   private static final Logger LOG = Logger.getLogger(BackupSchedule.class);
@@ -40,9 +43,16 @@ public final class BackupSchedule {
       DateTimeFormatter.ofPattern("uuuuMMdd'T'HHmmss'Z'", Locale.ROOT).withZone(ZoneOffset.UTC);
   private static final Duration RETRY_AFTER = Duration.ofMinutes(1);
   private static final int IDENTITY_CHARS = 8;
+  private static final String NO_IDENTITY = "0".repeat(IDENTITY_CHARS);
 
   /** A backup in the directory. The identity is empty if the file's name has none. */
-  private record Saved(Path file, String identity) {}
+  private record Saved(Path file, String identity) {
+    boolean isConfirmed() {
+      return file.toString().endsWith(".backup")
+          && !identity.isEmpty()
+          && !identity.equals(NO_IDENTITY);
+    }
+  }
 
   /**
    * Where and how often to save.
@@ -69,6 +79,7 @@ public final class BackupSchedule {
   private final AtomicLong failures = new AtomicLong();
   private volatile Instant lastSuccess;
   private volatile boolean isFailing;
+  private volatile @Nullable Saved newestConfirmed;
   private Instant due;
 
   /**
@@ -84,7 +95,8 @@ public final class BackupSchedule {
     this.ownFile =
         Pattern.compile(
             Pattern.quote(options.name)
-                + "-(?<time>\\d{8}T\\d{6}Z)(?<identity>(-\\p{XDigit}{8})?)\\.backup(?<partial>\\..+"
+                + "-(?<time>\\d{8}T\\d{6}Z)(-(?<identity>\\p{XDigit}{8}))?"
+                + "\\.(backup|unconfirmed)(?<partial>\\..+"
                 + Pattern.quote(BackupFiles.PARTIAL)
                 + ")?");
     DataDirectory.create(options.directory);
@@ -101,10 +113,13 @@ public final class BackupSchedule {
     }
     try {
       Backup backup = Backup.of(state.get(), now);
+      scan(); // The predecessor's files may have been moved away.
+      String extension = predecessor(backup.state()) == null ? "backup" : "unconfirmed";
       Path file =
           options.directory.resolve(
-              "%s-%s-%s.backup"
-                  .formatted(options.name, TIME.format(now), shortIdentity(backup.state())));
+              "%s-%s-%s.%s"
+                  .formatted(
+                      options.name, TIME.format(now), shortIdentity(backup.state()), extension));
       BackupFiles.save(file, out -> BackupFormat.write(backup, out));
       LOG.infof("Saved revision %d to %s", backup.state().revision(), file);
       lastSuccess = now;
@@ -121,10 +136,24 @@ public final class BackupSchedule {
     }
   }
 
+  /**
+   * Returns this node's newest backup if it is of another cluster, and the cluster with this state
+   * has started empty. That is what a lost data directory looks like.
+   */
+  public @Nullable Path predecessor(State current) {
+    Saved newest = newestConfirmed;
+    return newest != null
+            && current.restoredRevision() == 0
+            && !newest.identity.equals(shortIdentity(current))
+            && Files.exists(newest.file)
+        ? newest.file
+        : null;
+  }
+
   /** Returns zeros for a cluster whose leader has not assigned an identity yet. */
   private static String shortIdentity(State state) {
     String identity = ClusterIdentity.of(state);
-    return identity.isEmpty() ? "0".repeat(IDENTITY_CHARS) : identity.substring(0, IDENTITY_CHARS);
+    return identity.isEmpty() ? NO_IDENTITY : identity.substring(0, IDENTITY_CHARS);
   }
 
   /**
@@ -164,7 +193,7 @@ public final class BackupSchedule {
     return failures.get();
   }
 
-  /** Lists this node's backups, and deletes the partial files that a crash left behind. */
+  /** Lists this node's backups, notes the newest, and deletes the partial files of a crash. */
   private NavigableMap<Instant, Saved> scan() throws IOException {
     NavigableMap<Instant, Saved> saved = new TreeMap<>();
     try (var files = Files.newDirectoryStream(options.directory)) {
@@ -176,12 +205,14 @@ public final class BackupSchedule {
         if (name.group("partial") == null) {
           saved.put(
               TIME.parse(name.group("time"), Instant::from),
-              new Saved(file, name.group("identity")));
+              new Saved(file, Objects.requireNonNullElse(name.group("identity"), "")));
         } else {
           Files.deleteIfExists(file);
         }
       }
     }
+    newestConfirmed =
+        saved.reversed().values().stream().filter(Saved::isConfirmed).findFirst().orElse(null);
     return saved;
   }
 }

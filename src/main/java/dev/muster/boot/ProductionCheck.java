@@ -1,6 +1,7 @@
 package dev.muster.boot;
 
 import dev.muster.access.identity.AuthenticationMode;
+import dev.muster.audit.AuditLog;
 import dev.muster.certificate.Certificates;
 import dev.muster.certificate.Validity;
 import dev.muster.config.secret.MasterKeys;
@@ -29,7 +30,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Finds out what this node lacks of docs/operations/production.md, which of its certificates
- * expire, and whether it is overloaded or has trouble with its health checks.
+ * expire, and whether it is overloaded or has trouble with its health checks, backups or audit log.
  */
 @Singleton
 class ProductionCheck {
@@ -41,6 +42,7 @@ class ProductionCheck {
   private final HttpsTls https;
   private final MasterKeys masterKeys;
   private final ScheduledBackups backups;
+  private final AuditLog auditLog;
   private final Heartbeats heartbeats;
   private final CheckRunner checks;
   private volatile @Nullable Long scrapedNanos;
@@ -52,6 +54,7 @@ class ProductionCheck {
       HttpsTls https,
       MasterKeys masterKeys,
       ScheduledBackups backups,
+      AuditLog auditLog,
       Heartbeats heartbeats,
       CheckProducer.ActiveChecks checks) {
     this.config = config;
@@ -60,6 +63,7 @@ class ProductionCheck {
     this.https = https;
     this.masterKeys = masterKeys;
     this.backups = backups;
+    this.auditLog = auditLog;
     this.heartbeats = heartbeats;
     this.checks = checks.runner();
   }
@@ -99,6 +103,14 @@ class ProductionCheck {
         found.keySet().stream().map(kind -> ProblemKind.valueOf(kind).check).distinct().toList();
     if (backups.isFailing()) {
       found.put(ProblemKind.BACKUP_FAILING.name(), "");
+    }
+    Path predecessor = backups.predecessor();
+    if (predecessor != null) {
+      found.put(ProblemKind.CLUSTER_REPLACED.name(), predecessor.toString());
+    }
+    int lostRecords = auditLog.lostRecords();
+    if (lostRecords > 0) {
+      found.put(ProblemKind.AUDIT_FAILING.name(), Integer.toString(lostRecords));
     }
     if (heartbeats.isOverloaded()) {
       found.put(ProblemKind.MEMBER_OVERLOADED.name(), "");

@@ -3,6 +3,8 @@ package dev.muster.boot;
 import dev.muster.backup.BackupSchedule;
 import dev.muster.concurrent.Scheduler;
 import dev.muster.config.secret.Encryptor;
+import dev.muster.store.core.State;
+import dev.muster.store.replicated.ClusterIdentity;
 import dev.muster.store.replicated.ReplicatedStore;
 import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.Gauge;
@@ -21,21 +23,22 @@ import org.jspecify.annotations.Nullable;
 @Singleton
 class ScheduledBackups {
   private final Scheduler scheduler = new Scheduler("muster-backups");
+  private final ReplicatedStore store;
   private volatile @Nullable BackupSchedule running;
 
   /** Used only on the scheduler's thread. */
   private boolean hasJoined;
 
+  ScheduledBackups(ReplicatedStore store) {
+    this.store = store;
+  }
+
   void start(
       @Observes StartupEvent event,
       MusterConfig config,
-      ReplicatedStore store,
       Encryptor encryptor,
       MeterRegistry registry) {
-    config
-        .backup()
-        .dir()
-        .ifPresent(directory -> run(open(directory, config, store, encryptor), store, registry));
+    config.backup().dir().ifPresent(directory -> run(open(directory, config, encryptor), registry));
   }
 
   void stop(@Observes ShutdownEvent event) {
@@ -53,8 +56,17 @@ class ScheduledBackups {
     return schedule != null && schedule.isFailing();
   }
 
-  private static BackupSchedule open(
-      Path directory, MusterConfig config, ReplicatedStore store, Encryptor encryptor) {
+  /** Returns the backup of a cluster that this one has replaced by starting empty, if any. */
+  @Nullable Path predecessor() {
+    BackupSchedule schedule = running;
+    State state = store.local();
+    // An empty member that waits for the others' data has no identity, and has replaced nothing.
+    return schedule == null || ClusterIdentity.of(state).isEmpty()
+        ? null
+        : schedule.predecessor(state);
+  }
+
+  private BackupSchedule open(Path directory, MusterConfig config, Encryptor encryptor) {
     String name = config.cluster().name() + "-" + config.node().name();
     try {
       var options =
@@ -76,7 +88,7 @@ class ScheduledBackups {
     }
   }
 
-  private void run(BackupSchedule schedule, ReplicatedStore store, MeterRegistry registry) {
+  private void run(BackupSchedule schedule, MeterRegistry registry) {
     running = schedule;
     Gauge.builder(
             "muster.backup.last.success.timestamp", () -> schedule.lastSuccess().getEpochSecond())

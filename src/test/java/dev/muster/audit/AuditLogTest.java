@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.muster.cluster.Await;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -29,6 +30,32 @@ class AuditLogTest extends AuditLogFixture {
     for (int i = 1; i < lines.size(); i++) {
       assertTrue(lines.get(i).endsWith(previousField(lines.get(i - 1))), lines.get(i));
     }
+  }
+
+  @Test
+  void recordsALossOnceItIsWritableWithoutARequest() throws Exception {
+    try (AuditLog log = open(UNLIMITED)) {
+      // The first file cannot be created, as on a full disk.
+      Path obstacle = Files.createDirectory(AuditFile.at(directory, 1, clock.get()).path());
+      record(log, entry("a", "", AuditOutcome.DONE));
+      assertEquals(1, log.lostRecords());
+      Files.delete(obstacle);
+
+      Await.until("the loss is recorded", () -> log.lostRecords() == 0);
+      assertEquals("", log.verify(null).fault());
+      assertEquals(1, log.verify(null).gaps().size());
+    }
+  }
+
+  @Test
+  void failsItsCheckWhileItIsUnwritable() throws Exception {
+    AuditLog log = open(UNLIMITED);
+    record(log, entry("a", "", AuditOutcome.DONE));
+    assertEquals("", log.verify(null).fault());
+
+    log.close(); // Its files stay readable, as on a full disk.
+    record(log, entry("b", "", AuditOutcome.DONE));
+    assertEquals("The log cannot be written. Records lost so far: 1.", log.verify(null).fault());
   }
 
   @Test

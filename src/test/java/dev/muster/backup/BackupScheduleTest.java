@@ -4,6 +4,7 @@ import static dev.muster.backup.BackupFixtures.CREATED_AT;
 import static dev.muster.backup.BackupFixtures.STATE;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -26,6 +27,40 @@ class BackupScheduleTest {
   private Instant now = CREATED_AT;
   private boolean hasQuorum = true;
   private State state = STATE;
+
+  @Test
+  void aClusterThatStartsEmptyNamesItsPredecessorUntilThatIsMovedAway() throws IOException {
+    state = withIdentity(STATE, "aaaaaaaa-1");
+    runAt(0, open(2));
+    Path earlier = directory.resolve("n1-20250101T000000Z-aaaaaaaa.backup");
+
+    BackupSchedule schedule = open(2);
+    assertNull(schedule.predecessor(state));
+    state = withIdentity(State.EMPTY, "bbbbbbbb-2");
+    assertEquals(earlier, schedule.predecessor(state), "before a backup is due");
+    runAt(60, schedule);
+    assertEquals(earlier, open(2).predecessor(state), "after a restart");
+
+    Files.delete(earlier);
+    assertNull(schedule.predecessor(state));
+    runAt(120, schedule);
+    assertEquals(
+        Set.of("n1-20250101T010000Z-bbbbbbbb.unconfirmed", "n1-20250101T020000Z-bbbbbbbb.backup"),
+        files());
+  }
+
+  @Test
+  void neitherARestoreNorAClustersFirstIdentityMakesAPredecessor() throws IOException {
+    BackupSchedule schedule = open(9);
+    runAt(0, schedule);
+    state = withIdentity(STATE, "aaaaaaaa-1");
+    runAt(60, schedule);
+    state = withIdentity(state.restoredAt(1_000, 1_000_000), "bbbbbbbb-2");
+    assertNull(schedule.predecessor(state));
+    runAt(120, schedule);
+
+    assertEquals(3, files().stream().filter(name -> name.endsWith(".backup")).count());
+  }
 
   @Test
   void keepsItsNewestBackupsAcrossRestarts() throws IOException {
@@ -59,8 +94,8 @@ class BackupScheduleTest {
         Set.of(
             "n1-20200101T010000Z.backup",
             last,
-            "n1-20250101T040000Z-bbbbbbbb.backup",
-            "n1-20250101T050000Z-bbbbbbbb.backup"),
+            "n1-20250101T040000Z-bbbbbbbb.unconfirmed",
+            "n1-20250101T050000Z-bbbbbbbb.unconfirmed"),
         files());
     assertEquals(lost, BackupFiles.read(directory.resolve(last)).state());
   }
