@@ -16,7 +16,7 @@ WebhookInfo:
   url: The URL; absent for the `slack` format, whose URL is a credential, and on a node that cannot decrypt it
   origin: The URL's scheme, host and port
   signed: Whether the webhook has a signing secret
-  disabled: Whether the receiver has responded with 410, so that it gets no requests until the webhook is retried or saved again
+  disabled: Whether the receiver has responded with 410 or the cluster was restored, so that it gets no requests until the webhook is retried or saved again
   pending: The number of events in the queue
   dropped: The number of events that found the queue full since the webhook was created
   error: Why the latest attempt failed; absent if it succeeded or there has been none

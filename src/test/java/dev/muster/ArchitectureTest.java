@@ -121,7 +121,7 @@ class ArchitectureTest {
       store.watch
       discovery certificate config.secret format.selector outbound outbox store.core store.leader store.memory store.namespace \
       store.replicated store.session store.watch
-      backup config store.codec store.core store.hash store.namespace store.raft store.replicated version
+      backup config outbox store.codec store.core store.hash store.namespace store.raft store.replicated version
       service certificate access audit backup config coordination discovery format subscription supervision store.codec \
       store.core store.hash store.memory store.namespace store.replicated store.session \
       store.tree store.watch

@@ -1,6 +1,7 @@
 package dev.muster.backup;
 
 import dev.muster.config.restart.Restarts;
+import dev.muster.outbox.Webhook;
 import dev.muster.store.core.Change;
 import dev.muster.store.core.State;
 import dev.muster.store.namespace.NamespaceNodes;
@@ -12,6 +13,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 
 /**
  * Creates a data directory from a backup, offline.
@@ -71,10 +73,16 @@ public final class ClusterRestore {
     return revision;
   }
 
-  /** Pauses all restarts, which would otherwise take every fleet back to the backup's content. */
-  private static Change[] pauses(State state) {
-    return state.tree().children(NamespaceNodes.ALL).keySet().stream()
-        .flatMap(namespace -> new Restarts(state, namespace).pause(Restarts.Pause.RESTORE).stream())
+  /**
+   * Pauses all restarts, which would otherwise take every fleet back to the backup's content, and
+   * all webhooks, whose receivers may still serve the original cluster.
+   */
+  static Change[] pauses(State state) {
+    Stream<Change> restarts =
+        state.tree().children(NamespaceNodes.ALL).keySet().stream()
+            .flatMap(
+                namespace -> new Restarts(state, namespace).pause(Restarts.Pause.RESTORE).stream());
+    return Stream.concat(restarts, Webhook.listAll(state).stream().map(Webhook::markRestored))
         .toArray(Change[]::new);
   }
 

@@ -136,10 +136,19 @@ public record Outbox(State state, Webhook webhook) {
         .orElse(null);
   }
 
-  /** Returns whether the receiver has responded with 410 since the webhook was last saved. */
+  /** Returns whether the webhook was restored, or got a 410, since it was last saved. */
   public boolean isDisabled() {
     Delivery.Attempt last = lastAttemptWithCurrentSettings();
-    return last != null && last.httpStatus() == Delivery.Attempt.GONE;
+    return webhook.isRestored() || (last != null && last.httpStatus() == Delivery.Attempt.GONE);
+  }
+
+  /** Returns why the last attempt has failed or none is made, or null if all is well. */
+  public @Nullable String error() {
+    if (webhook.isRestored()) {
+      return "It was restored from a backup, and sends nothing until it is saved again.";
+    }
+    Delivery.Attempt last = lastAttempt();
+    return last == null || last.succeeded() ? null : last.error();
   }
 
   /** Returns the delay that the receiver's latest response asked for, or 0. */

@@ -1,5 +1,6 @@
 package dev.muster.outbox;
 
+import dev.muster.store.core.Change;
 import dev.muster.store.core.Node;
 import dev.muster.store.core.Path;
 import dev.muster.store.core.State;
@@ -17,10 +18,18 @@ import org.pcollections.TreePMap;
  * @param revision the revision that last changed its stored settings
  * @param savedRevision the revision at which an administrator last saved it. It is the earlier one
  *     if Muster has encrypted the URL since, which must not resume a disabled webhook
+ * @param isRestored whether it comes from a backup, and has not been saved since
  */
 public record Webhook(
-    String namespace, String name, long id, long revision, long savedRevision, Settings settings) {
+    String namespace,
+    String name,
+    long id,
+    long revision,
+    long savedRevision,
+    boolean isRestored,
+    Settings settings) {
   private static final String SAVED_REVISION = "saved-revision";
+  private static final String RESTORED = "restored";
 
   public enum Format {
     /** A JSON event, as in the Standard Webhooks specification. */
@@ -103,12 +112,23 @@ public record Webhook(
         node.stat().createdRevision(),
         node.stat().modifiedRevision(),
         saved == null ? node.stat().modifiedRevision() : Long.parseLong(saved),
+        node.attributes().containsKey(RESTORED),
         Settings.of(node.attributes()));
   }
 
   /** Returns the attributes that store the same settings in another form. */
   public PSortedMap<String, String> rewrittenAs(Settings same) {
-    return same.attributes().plus(SAVED_REVISION, Long.toString(savedRevision));
+    var attributes = same.attributes().plus(SAVED_REVISION, Long.toString(savedRevision));
+    return isRestored ? attributes.plus(RESTORED, "true") : attributes;
+  }
+
+  /**
+   * Returns the change that disables this webhook in a restored cluster, which may be a rehearsal
+   * beside the original.
+   */
+  public Change markRestored() {
+    return new Change.SetAttributes(
+        path(namespace, name), rewrittenAs(settings).plus(RESTORED, "true"));
   }
 
   public boolean subscribesTo(EventType type) {

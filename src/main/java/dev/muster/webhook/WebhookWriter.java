@@ -176,7 +176,7 @@ public class WebhookWriter {
 
   /**
    * Lets the leader send the next event at once. It gives the settings a new revision, which ends a
-   * backoff, a {@code Retry-After} and the effect of a 410.
+   * backoff, a {@code Retry-After} and the effect of a 410 or a restore.
    */
   public CompletableFuture<WriteResult> retry(String namespace, String name) {
     Path path = Webhook.path(namespace, name);
@@ -236,7 +236,7 @@ public class WebhookWriter {
     if (outbox.isDisabled()) {
       throw new Rejected(
               ErrorCode.INAPPLICABLE_CHANGE,
-              "The webhook is disabled, because its receiver responded with 410. Retry it or save it again to resume.")
+              "The webhook is disabled, because its receiver responded with 410 or it was restored from a backup. Retry it or save it again to resume.")
           .toException();
     }
     if (outbox.isFull()) {

@@ -58,6 +58,8 @@ record Fixture(Path directory, RequestScript script, Map<String, String> expecte
     if (name.equals("backup.zip")) {
       // The restore ends this lock's session, and its delay of 15 seconds then runs out.
       expected.keySet().removeIf(key -> key.startsWith("/namespaces/shop/locks/orders /keptBack"));
+      // A restore now disables the webhooks.
+      expected.replaceAll((key, was) -> key.matches(".*/webhooks .*/disabled") ? "true" : was);
     }
     return new Fixture(
         directory,

@@ -92,6 +92,21 @@ class DispatcherTest {
   }
 
   @Test
+  void aRestoredWebhookSendsNothingUntilItIsSavedAgain() {
+    fixture.commit(List.of(fixture.outbox("a").webhook().markRestored()));
+    emit("1");
+    dispatcher.tick(0);
+    assertEquals(0, inFlight.size());
+    assertTrue(fixture.outbox("a").error().contains("restored"));
+
+    writer
+        .put("shop", "a", new WebhookSpec(null, null, null, null), new Precondition.None())
+        .join();
+    dispatcher.tick(250);
+    assertEquals("1", respond(200).summary());
+  }
+
+  @Test
   void deliversInOrderOneAtATime() {
     emit("1", "2");
     dispatcher.tick(0);

@@ -58,7 +58,9 @@ class HttpSenderTest {
             (state, namespace, owner, text) -> text,
             () -> SECONDS * 1_000,
             timeout)) {
-      return sender.send(State.EMPTY, new Webhook("shop", "a", 1, 1, 1, settings), delivery).join();
+      return sender
+          .send(State.EMPTY, new Webhook("shop", "a", 1, 1, 1, false, settings), delivery)
+          .join();
     }
   }
 

@@ -30,6 +30,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 
 /** Finds the problems that depend on Git sources, bridges, webhooks and Prometheus. */
 @Singleton
@@ -134,8 +135,9 @@ record AddOnProblems(ReplicatedStore store, RegionLag lag) implements Finding.Ad
             && !last.succeeded()
             && (next != null || last.webhookRevision() == webhook.savedRevision());
     if (hasFailed
+        || webhook.isRestored()
         || (next != null && store.clock().ageMillis(next.eventMillis()) > QUEUED_MILLIS_MAX)) {
-      String error = last == null ? "" : last.error();
+      String error = Objects.requireNonNullElse(outbox.error(), "");
       found.add(ProblemKind.WEBHOOK_FAILING.at(webhook.namespace(), webhook.name(), error));
     }
     if (outbox.isFull()) {

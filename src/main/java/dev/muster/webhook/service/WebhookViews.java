@@ -29,7 +29,6 @@ public final class WebhookViews {
     static WebhookInfo of(Outbox outbox, WebhookUrls urls) {
       Webhook webhook = outbox.webhook();
       Webhook.Settings settings = webhook.settings();
-      Delivery.Attempt last = outbox.lastAttempt();
       return new WebhookInfo(
           webhook.name(),
           urls.visible(outbox.state(), webhook),
@@ -40,7 +39,7 @@ public final class WebhookViews {
           outbox.isDisabled(),
           outbox.pendingCount(),
           outbox.droppedCount(),
-          last == null || last.succeeded() ? null : last.error(),
+          outbox.error(),
           webhook.revision());
     }
   }

@@ -107,6 +107,7 @@ class KeyRotationIT {
     MusterProcess restored = create("r1", NAMESAKE);
     ok("restore cluster " + backup + " --data-dir " + restored.data());
     restored.start().awaitReady();
+    client.send(restored.uri(), "POST", SHOP + "/webhooks/ci/retry", "").expect(200);
     assertEquals(List.of("unusable", "retired"), followDoctor(OLD, NAMESAKE));
     assertCredentialsWork();
   }
