@@ -7,7 +7,9 @@ import dev.muster.store.core.LimitExceededException;
 import dev.muster.store.core.Limits;
 import dev.muster.store.core.RejectionReason;
 import dev.muster.store.core.Reply;
+import dev.muster.store.replicated.DiskUsage;
 import dev.muster.store.replicated.RejectedException;
+import dev.muster.store.replicated.ReplicatedStore;
 import dev.muster.store.replicated.UnavailableException;
 import java.util.Locale;
 import java.util.UUID;
@@ -30,6 +32,23 @@ public final class Errors {
     return unavailable(
         "This node has not received the cluster's state yet, or the cluster is upgrading its data."
             + " Try again, or try another node.");
+  }
+
+  /**
+   * Names the disk as the cause if this node is unavailable while its disk is full. Such a node
+   * neither leads nor follows, which the store cannot tell from a lost quorum.
+   */
+  public static MusterException namingFullDisk(MusterException error, ReplicatedStore store) {
+    DiskUsage disk = error.code() == ErrorCode.UNAVAILABLE ? store.disk() : null;
+    if (disk == null || !disk.isFull()) {
+      return error;
+    }
+    String detail =
+        "The data disk of %s is full. Free some space there, and it continues without a restart."
+            .formatted(store.status().node());
+    MusterException named = new MusterException(error.code(), detail).with(error.members());
+    error.headers().forEach(named::header);
+    return named;
   }
 
   public static ErrorCode code(RejectionReason reason) {

@@ -153,7 +153,8 @@ public final class ServiceOperation {
     return recorded == null ? Uni.createFrom().item(result) : recorded.replaceWith(result);
   }
 
-  private <T> Uni<T> fail(MusterException error) {
+  private <T> Uni<T> fail(MusterException cause) {
+    MusterException error = Errors.namingFullDisk(cause, policy.store());
     return audit(error).replaceWith(Uni.createFrom().<T>failure(error));
   }
 

@@ -12,6 +12,9 @@ import dev.muster.format.json.Json;
 import dev.muster.protocol.rest.session.SessionsResource;
 import dev.muster.store.core.LimitExceededException;
 import dev.muster.store.core.RejectionReason;
+import dev.muster.store.raft.log.LogOptions;
+import dev.muster.store.replicated.DiskUsage;
+import dev.muster.store.replicated.LocalStore;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -25,6 +28,24 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class ErrorsTest {
+  @Test
+  void anUnavailableNodeNamesItsDiskOnlyIfThatIsFull() {
+    MusterException noQuorum = Errors.unavailable("No quorum.");
+    try (var store = new LocalStore()) {
+      assertEquals(noQuorum, Errors.namingFullDisk(noQuorum, store));
+
+      long neededBytes = LogOptions.RESERVE_BYTES_DEFAULT + LogOptions.SEGMENT_BYTES_DEFAULT;
+      store.disk = new DiskUsage(1L << 40, neededBytes - 1);
+      MusterException named = Errors.namingFullDisk(noQuorum, store);
+      assertTrue(named.detail().startsWith("The data disk of "), named.detail());
+      assertEquals(noQuorum.members(), named.members());
+      assertEquals(noQuorum.headers(), named.headers());
+
+      var other = MusterException.invalidField("a", "is wrong");
+      assertEquals(other, Errors.namingFullDisk(other, store));
+    }
+  }
+
   @Test
   void everyRejectionReasonHasACode() {
     for (RejectionReason reason : RejectionReason.values()) {

@@ -3,6 +3,7 @@ package dev.muster.service.watch;
 import dev.muster.error.ErrorCode;
 import dev.muster.error.MusterException;
 import dev.muster.service.Call;
+import dev.muster.service.Errors;
 import dev.muster.service.RequestLimits;
 import dev.muster.service.SharedReads;
 import dev.muster.service.Versioned;
@@ -122,7 +123,7 @@ public class BlockingQueries {
     return reads
         .linearizable()
         .onFailure(UnavailableException.class)
-        .transform(failure -> noQuorum())
+        .transform(failure -> Errors.namingFullDisk(noQuorum(), store))
         .flatMap(state -> atLeast(call, state, options.minRevision()));
   }
 

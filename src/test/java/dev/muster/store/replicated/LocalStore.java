@@ -48,6 +48,8 @@ public final class LocalStore implements ReplicatedStore, AutoCloseable {
   private record HeldBack(ApplyResult step, @Nullable CompletableFuture<Applied> reply) {}
 
   private volatile CompletableFuture<?> checkRunnerWatch = CompletableFuture.completedFuture(null);
+  public volatile DiskUsage disk = new DiskUsage(1_000_000_000, 400_000_000);
+
   private final Object lock = new Object();
   private final LongSupplier clockMillis;
   private final Executor executor;
@@ -238,7 +240,7 @@ public final class LocalStore implements ReplicatedStore, AutoCloseable {
 
   @Override
   public DiskUsage disk() {
-    return new DiskUsage(1_000, 400);
+    return disk;
   }
 
   // Fault injection

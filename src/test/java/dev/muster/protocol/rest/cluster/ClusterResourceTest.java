@@ -49,8 +49,8 @@ class ClusterResourceTest {
         .body("dataBudgetBytes", equalTo((int) BUDGET_DEFAULT))
         .body("version", matchesPattern("[0-9]+\\.[0-9]+\\..*"))
         .body("startedMillis", equalTo(ManagementFactory.getRuntimeMXBean().getStartTime()))
-        .body("diskBytes", equalTo(1_000))
-        .body("diskFreeBytes", equalTo(400))
+        .body("diskBytes", equalTo(1_000_000_000))
+        .body("diskFreeBytes", equalTo(400_000_000))
         .body("quorum", equalTo(1))
         .body("failuresTolerated", equalTo(0))
         .body("members[0].name", equalTo("local"));
@@ -95,8 +95,8 @@ class ClusterResourceTest {
               equalTo(ManagementFactory.getRuntimeMXBean().getStartTime()))
           .body("nodes[0].ready", equalTo(true))
           .body("nodes[0].lag", equalTo(0))
-          .body("nodes[0].diskBytes", equalTo(1_000))
-          .body("nodes[0].diskFreeBytes", equalTo(400))
+          .body("nodes[0].diskBytes", equalTo(1_000_000_000))
+          .body("nodes[0].diskFreeBytes", equalTo(400_000_000))
           .body("nodes[0].digest", nullValue())
           .body("silentNodes", contains("silent"));
       Response digest = given().get(CLUSTER + "/nodes?digest=true");

@@ -100,7 +100,7 @@ class ClusterNodesTest {
             1,
             0,
             0,
-            new DiskUsage(1_000, 400),
+            new DiskUsage(1_000_000_000, 400_000_000),
             null,
             List.of(),
             null,
