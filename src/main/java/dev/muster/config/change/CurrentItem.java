@@ -103,6 +103,10 @@ public final class CurrentItem {
         : ItemMetadata.isSecret(node.attributes());
   }
 
+  ChangeSet changeSet() {
+    return changeSet;
+  }
+
   boolean mayReveal() {
     return changeSet.mayReveal().test(name);
   }

@@ -96,6 +96,7 @@ public final class Planner {
       Rejected.throwIfPresent(
           EnvFileReaders.checkSyntax(
               current.state(), current.namespace(), change.item(), after.content()));
+      Rejected.throwIfPresent(FalseSpaces.check(current, after.content()));
     }
     return new Step(
         change, before == null ? Plan.Action.CREATE : Plan.Action.REPLACE, before, after);

@@ -94,6 +94,21 @@ public final class ContentValidator {
   }
 
   /**
+   * Returns the rejection of YAML with a {@linkplain Syntax#findFalseSpace false space}, or null.
+   * Applications load such a file, so this check is only for text that a person has just written.
+   */
+  public static @Nullable Rejected checkSpaces(String item, Content content) {
+    String text = content.format(item) == Format.YAML ? content.text() : null;
+    Problem problem = text == null ? null : Syntax.findFalseSpace(text);
+    return problem == null
+        ? null
+        : new Rejected(
+            ErrorCode.INVALID_CONTENT,
+            problem.toString(),
+            Map.of("format", Format.YAML.contentType(), "problems", List.of(problem)));
+  }
+
+  /**
    * Keeps only the positions of a secret's syntax errors. A parser's message can quote a password,
    * as in "Undefined alias *hunter2", and errors end up in logs.
    */

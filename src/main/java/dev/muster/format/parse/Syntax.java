@@ -10,6 +10,7 @@ import dev.muster.format.SourceText;
 import dev.muster.format.TextEncoding;
 import java.nio.charset.Charset;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** Checks that content is well-formed. */
 public final class Syntax {
@@ -43,6 +44,14 @@ public final class Syntax {
    */
   public static boolean isLenientJson(byte[] content) {
     return JsonReader.parsesLeniently(content);
+  }
+
+  /**
+   * Finds a no-break or similar space that makes valid YAML mean something else than it shows, as
+   * in text from a web page. Quoted values, block values and comments may have any space.
+   */
+  public static @Nullable Problem findFalseSpace(String yaml) {
+    return YamlReader.findFalseSpace(TextEncoding.withoutBom(yaml));
   }
 
   private static void parse(Format format, Charset charset, byte[] content) {

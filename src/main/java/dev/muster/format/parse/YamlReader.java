@@ -20,6 +20,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.snakeyaml.engine.v2.api.LoadSettings;
 import org.snakeyaml.engine.v2.api.lowlevel.Parse;
@@ -45,6 +47,14 @@ import org.snakeyaml.engine.v2.exceptions.YamlEngineException;
 final class YamlReader {
   private static final LoadSettings SETTINGS =
       LoadSettings.builder().setCodePointLimit(FormatLimits.CONTENT_BYTES_MAX + 1).build();
+
+  /**
+   * Finds a character that looks like a space, in a place where a space would be syntax: after
+   * indentation or an indicator, or before a comment or the end of a line.
+   */
+  private static final Pattern FALSE_SPACE =
+      Pattern.compile(
+          "(?m)[\\p{Zs}\\u200B&&[^ ]](?:(?<=^.|[\\s:,\\[{].|(?:^|\\s)-.)|(?=[\\s#]|$))");
 
   /** A value with its node count, length and depth after expanding aliases. */
   private record SizedValue(Value value, int size, long chars, int depth) {}
@@ -87,7 +97,38 @@ final class YamlReader {
     if (problem.contains("(TAB)")) {
       offset = firstTab(offset);
     }
-    return source.problem(offset, ParserMessages.of(context + problem));
+    Matcher space = FALSE_SPACE.matcher(source.text()).region(0, source.lineEnd(offset));
+    String hint = space.find() ? " " + falseSpaceAt(space.start()) : "";
+    return source.problem(offset, ParserMessages.of(context + problem) + hint);
+  }
+
+  private Problem falseSpaceAt(int offset) {
+    return source.problem(
+        offset,
+        "U+%04X looks like a space, but YAML reads it as text. Replace it, or quote the value."
+            .formatted((int) source.text().charAt(offset)));
+  }
+
+  /** Implements {@link Syntax#findFalseSpace}. */
+  static @Nullable Problem findFalseSpace(String text) {
+    Matcher space = FALSE_SPACE.matcher(text);
+    if (!space.find()) {
+      return null;
+    }
+    YamlReader reader = new YamlReader(new SourceText(text));
+    try {
+      while (reader.events.hasNext()) {
+        if (reader.events.next() instanceof ScalarEvent scalar && scalar.isPlain()) {
+          Span span = reader.span(scalar);
+          if (space.region(span.start(), span.end()).find()) {
+            return reader.falseSpaceAt(space.start());
+          }
+        }
+      }
+      return null;
+    } catch (YamlEngineException malformed) {
+      return null;
+    }
   }
 
   /**

@@ -44,7 +44,11 @@ public final class MediaTypes {
    */
   public static String ofBody(@Nullable String sent) {
     String type = check(sent == null ? DEFAULT : sent);
-    return withoutParameters(type).equals(FORM) ? DEFAULT : type;
+    return isCurlDefault(type) ? DEFAULT : type;
+  }
+
+  public static boolean isCurlDefault(@Nullable String sent) {
+    return sent != null && withoutParameters(sent).equals(FORM);
   }
 
   /**

@@ -3,6 +3,7 @@ package dev.muster.format.parse;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -21,6 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class SyntaxTest {
   private static final Path CORPUS = Path.of("src/test/resources/format");
@@ -72,6 +74,40 @@ class SyntaxTest {
     if (format.isText()) {
       assertTrue(invalidFiles().stream().filter(file -> format(file) == format).count() >= 3);
     }
+  }
+
+  /** A tilde stands for the space. */
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "server:\n  port:~8080",
+        "server:\n~~port: 8080",
+        "hosts:\n  -~a",
+        "a: 1\nport: ~8080",
+        "a: 1\nport: 8080~",
+        "a: 1\nport: 8080~# the default",
+        "a: 1\nhosts: [a,~b]"
+      })
+  void findsASpaceThatYamlReadsAsText(String yaml) {
+    for (char space : new char[] {0xa0, 0x202f, 0x3000, 0x200b}) {
+      Problem found = Syntax.findFalseSpace(yaml.replace('~', space));
+      assertEquals(2, found.line());
+      assertTrue(found.message().startsWith("U+%04X".formatted((int) space)), found.message());
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {"a: 'x:~y'", "a: \"~\"", "a: |\n  ~x:~y", "a: 1 #~x:~y", "a: 10~km", "a: Oui~!"})
+  void allowsAnySpaceInText(String yaml) {
+    assertNull(Syntax.findFalseSpace(yaml.replace('~', (char) 0xa0)));
+  }
+
+  @Test
+  void namesTheSpaceThatMayHaveCausedASyntaxError() {
+    byte[] yaml = "server:\n  port:~80\n  host: a".replace('~', (char) 0xa0).getBytes(UTF_8);
+    String message = Syntax.check(Format.YAML, yaml).getFirst().message();
+    assertTrue(message.contains("Line 2, column 8: U+00A0"), message);
   }
 
   @Test

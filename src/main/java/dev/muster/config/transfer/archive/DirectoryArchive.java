@@ -1,6 +1,8 @@
 package dev.muster.config.transfer.archive;
 
+import dev.muster.config.WriteResult.Rejected;
 import dev.muster.config.item.Content;
+import dev.muster.config.schema.ContentValidator;
 import dev.muster.config.transfer.Bundle;
 import dev.muster.store.core.Bytes;
 import java.util.LinkedHashMap;
@@ -9,6 +11,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Reads plain files, and their {@link MetadataFile}. Each becomes the item named by its path. */
 public final class DirectoryArchive {
@@ -30,10 +33,15 @@ public final class DirectoryArchive {
    * @param links the paths of symbolic links, which are skipped
    */
   public static Bundle read(Map<String, byte[]> files, List<String> links) {
-    return read(new Archive(files, links, ""));
+    return read(new Archive(files, links, ""), false);
   }
 
+  /** Reads an upload. Unlike in an old commit, its sender can correct a doubtful file. */
   static Bundle read(Archive archive) {
+    return read(archive, true);
+  }
+
+  private static Bundle read(Archive archive, boolean isUpload) {
     Bundle.Builder bundle = new Bundle.Builder();
     Map<String, byte[]> files = new LinkedHashMap<>();
     archive.forEachFile(
@@ -46,8 +54,18 @@ public final class DirectoryArchive {
           }
         });
     Map<String, MetadataFile.Entry> metadata = metadata(archive, files.keySet(), bundle);
-    files.forEach((path, content) ->
-        add(bundle, path, content, metadata.getOrDefault(path, MetadataFile.Entry.NONE)));
+    files.forEach((path, content) -> {
+      Bundle.Item item = item(path, content, metadata.getOrDefault(path, MetadataFile.Entry.NONE));
+      String doubt = doubt(item);
+      if (doubt != null && isUpload) {
+        bundle.reject(path, doubt);
+        return;
+      }
+      if (doubt != null) {
+        bundle.warn(path + ": " + doubt);
+      }
+      bundle.add(path, item);
+    });
     archive
         .commonFolder()
         .filter(folder -> folder.endsWith("-main/") || folder.endsWith("-master/"))
@@ -76,16 +94,20 @@ public final class DirectoryArchive {
     return content == null ? Map.of() : MetadataFile.read(content, paths, bundle);
   }
 
-  private static void add(
-      Bundle.Builder bundle, String path, byte[] content, MetadataFile.Entry metadata) {
-    if (NacosItems.isEncrypted(path) && metadata.change().secret() == null) {
-      bundle.warn(
-          "'%s' is named like an encrypted Nacos item, but only the Nacos format imports it as a secret."
-              .formatted(path));
-    }
+  private static Bundle.Item item(String path, byte[] content, MetadataFile.Entry metadata) {
     String type = metadata.contentType();
     Content typed =
         new Content(type == null ? ContentTypes.of(path, content) : type, Bytes.wrap(content));
-    bundle.add(path, new Bundle.Item(path, typed, metadata.change(), type == null));
+    return new Bundle.Item(path, typed, metadata.change(), type == null);
+  }
+
+  /** Returns why a valid file may not be stored as its author expects, or null. */
+  private static @Nullable String doubt(Bundle.Item item) {
+    if (NacosItems.isEncrypted(item.name()) && item.change().secret() == null) {
+      return "Nacos encrypts an item with such a name, but exports it as plain text. Give it 'secret: true' or 'secret: false' in %s."
+          .formatted(MetadataFile.NAME);
+    }
+    Rejected falseSpace = ContentValidator.checkSpaces(item.name(), item.content());
+    return falseSpace == null ? null : falseSpace.detail();
   }
 }

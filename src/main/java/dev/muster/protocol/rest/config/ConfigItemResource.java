@@ -33,9 +33,9 @@ import dev.muster.service.config.ConfigStreamService;
 import dev.muster.service.config.ConfigView;
 import dev.muster.service.config.ItemKey;
 import dev.muster.service.config.ItemWritten;
+import dev.muster.service.config.JoinedLines;
 import dev.muster.service.config.PublishService;
 import dev.muster.service.watch.ReadOptions;
-import dev.muster.store.core.Bytes;
 import dev.muster.store.core.Limits;
 import dev.muster.store.replicated.write.Precondition;
 import io.smallrye.mutiny.Uni;
@@ -68,11 +68,17 @@ public class ConfigItemResource {
   private final ConfigService configs;
   private final ConfigStreamService streams;
   private final PublishService publisher;
+  private final JoinedLines joinedLines;
 
-  ConfigItemResource(ConfigService configs, ConfigStreamService streams, PublishService publisher) {
+  ConfigItemResource(
+      ConfigService configs,
+      ConfigStreamService streams,
+      PublishService publisher,
+      JoinedLines joinedLines) {
     this.configs = configs;
     this.streams = streams;
     this.publisher = publisher;
+    this.joinedLines = joinedLines;
   }
 
   public record MetadataParams(
@@ -203,10 +209,9 @@ public class ConfigItemResource {
     ItemKey key = path.key();
     MetadataChange change = metadata.change();
     Precondition precondition = precondition();
-    String type = charset.contentType(key.name());
-    return Bodies.bytes(context(), Limits.NODE_DATA_BYTES_MAX)
+    return ItemChanges.wholeFile(call, key, charset, joinedLines)
         .flatMap(
-            body -> publisher.publish(call, key, type, Bytes.wrap(body), change, precondition));
+            body -> publisher.publish(call, key, body.type(), body.data(), change, precondition));
   }
 
   @PATCH

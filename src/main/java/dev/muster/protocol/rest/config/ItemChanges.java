@@ -10,7 +10,9 @@ import dev.muster.format.FormatException;
 import dev.muster.format.TextEncoding;
 import dev.muster.protocol.http.Bodies;
 import dev.muster.protocol.http.MediaTypes;
+import dev.muster.service.Call;
 import dev.muster.service.config.ItemKey;
+import dev.muster.service.config.JoinedLines;
 import dev.muster.store.core.Bytes;
 import dev.muster.store.core.Limits;
 import io.smallrye.mutiny.Uni;
@@ -99,6 +101,15 @@ public final class ItemChanges {
     String utf8Type =
         type == null ? null : type.replaceFirst("(?i)charset=(?!\"?utf-?8)[^;]*", "charset=utf-8");
     return content(item, utf8Type, Bytes.utf8(text));
+  }
+
+  /** Like {@link #rawBody}, but refuses a file from which curl has removed the line breaks. */
+  public static Uni<Content> wholeFile(
+      Call call, ItemKey key, CharsetParam charset, JoinedLines joinedLines) {
+    Uni<Content> body = rawBody(key, charset);
+    return MediaTypes.isCurlDefault(ConfigHttp.contentType())
+        ? body.flatMap(content -> joinedLines.check(call, key, content))
+        : body;
   }
 
   /** Reads the current request's body as the content of an item. */

@@ -150,7 +150,17 @@ class NacosExportTest extends ArchiveFixture {
           List.of(true),
           read(export).items().values().stream().map(item -> item.metadata().isSecret()).toList());
     }
-    assertEquals(1, read(Zips.of("cipher-db.yml", "a: 1")).warnings().size());
+  }
+
+  @Test
+  void aPlainFolderMustSayWhetherAFileOfSuchANameIsSecret() {
+    byte[] unzipped = Zips.of("cipher-db.yml", "a: 1");
+    assertEquals(1, assertRejected(BundleFormat.DIRECTORY, unzipped, "").size());
+    for (boolean isSecret : List.of(true, false)) {
+      String metadata = "items: {cipher-db.yml: {secret: " + isSecret + "}}";
+      Bundle declared = read(Zips.of("cipher-db.yml", "a: 1", ".muster.yaml", metadata));
+      assertEquals(isSecret, declared.items().get("cipher-db.yml").metadata().isSecret());
+    }
   }
 
   @ParameterizedTest

@@ -26,6 +26,7 @@ import dev.muster.service.Deleted;
 import dev.muster.service.Versioned;
 import dev.muster.service.config.ItemKey;
 import dev.muster.service.config.ItemWritten;
+import dev.muster.service.config.JoinedLines;
 import dev.muster.service.config.rollout.RolloutService;
 import dev.muster.service.config.rollout.RolloutService.RolloutDetail;
 import dev.muster.service.config.rollout.RolloutService.RolloutPage;
@@ -50,9 +51,11 @@ import org.jspecify.annotations.Nullable;
 @Tag(name = "Configuration")
 public class RolloutResource {
   private final RolloutService rollouts;
+  private final JoinedLines joinedLines;
 
-  RolloutResource(RolloutService rollouts) {
+  RolloutResource(RolloutService rollouts, JoinedLines joinedLines) {
     this.rollouts = rollouts;
+    this.joinedLines = joinedLines;
   }
 
   @GET
@@ -108,7 +111,7 @@ public class RolloutResource {
     ItemKey key = path.key();
     RolloutSpec spec = params.toSpec();
     Precondition precondition = precondition();
-    return ItemChanges.rawBody(key, charset)
+    return ItemChanges.wholeFile(call, key, charset, joinedLines)
         .flatMap(content -> rollouts.put(call, key, content, spec, base, precondition));
   }
 
