@@ -28,6 +28,21 @@ import org.junit.jupiter.api.Test;
 @QuarkusTest
 class AdminCommandsTest extends CliFixture {
   @Test
+  void puttingARoleAgainKeepsWhatIsNotNamed() throws IOException {
+    String role = namespace + "-kept";
+    ok("role", "put", role, "--grant=read:/", "--holder=group:devs", "--description=Devs");
+
+    var kept = ok("role", "put", role, "--grant=read:/cluster", "--json").json();
+    assertEquals("group:devs", kept.at("/holders/0").asText());
+    assertEquals("Devs", kept.path("description").asText());
+    assertEquals("/cluster", kept.at("/grants/0/on").asText());
+
+    var replaced = ok("role", "put", role, "--grant=read:/", "--replace", "--json").json();
+    assertEquals(0, replaced.path("holders").size());
+    ok("role", "delete", role);
+  }
+
+  @Test
   void managesRolesAndUsers() throws IOException {
     String role = namespace + "-team";
     String grant = "read,publish:/namespaces/" + namespace;

@@ -1,6 +1,8 @@
 package dev.muster.cli.access;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.muster.cli.api.ApiClient;
 import dev.muster.cli.api.ApiRequest;
 import dev.muster.cli.api.CliException;
 import dev.muster.cli.api.ConnectionOptions;
@@ -26,7 +28,8 @@ public record RoleCommands(ConnectionOptions connection, Terminal terminal) {
     send(role("GET", name));
   }
 
-  @Command(description = "Create a role, or replace its grants, holders and description.")
+  @Command(
+      description = "Create or change a role. An option replaces its field, and the others stay.")
   void put(
       @Parameters(paramLabel = "NAME") String name,
       @Option(
@@ -40,18 +43,25 @@ public record RoleCommands(ConnectionOptions connection, Terminal terminal) {
               paramLabel = "PRINCIPAL",
               description = "An external identity, such as group:shop-devs. Can be repeated.")
           @Nullable List<String> holders,
-      @Option(names = "--description", defaultValue = "", paramLabel = "TEXT") String description)
+      @Option(names = "--description", paramLabel = "TEXT") @Nullable String description,
+      @Option(names = "--replace", description = "Remove the holders and description not named.")
+          boolean replaces)
       throws IOException {
-    send(
-        role("PUT", name)
-            .json(
-                Map.of(
-                    "description",
-                    description,
-                    "grants",
-                    grants.stream().map(RoleCommands::grant).toList(),
-                    "holders",
-                    holders == null ? List.of() : holders)));
+    ObjectNode body = ApiClient.JSON.createObjectNode();
+    body.putPOJO("grants", grants.stream().map(RoleCommands::grant).toList());
+    ApiRequest request = role("PUT", name);
+    if (!replaces
+        && connection.open().jsonIfExists(role("GET", name)) instanceof ObjectNode current) {
+      request.ifMatch(current.path("revision").asLong());
+      body.setAll(current.retain("holders", "description"));
+    }
+    if (holders != null) {
+      holders.forEach(body.putArray("holders")::add);
+    }
+    if (description != null) {
+      body.put("description", description);
+    }
+    send(request.json(body));
   }
 
   @Command(description = "Delete a role that no token or user has.")

@@ -88,6 +88,18 @@ public final class ApiClient implements LazyMapper {
     return json(send(request));
   }
 
+  /** Reads the latest version of a resource. The result is a missing node if there is none. */
+  public JsonNode jsonIfExists(ApiRequest request) {
+    try {
+      return json(request.linearizable());
+    } catch (CliException failure) {
+      if (failure.hasStatus(404)) {
+        return JSON.missingNode();
+      }
+      throw failure;
+    }
+  }
+
   public static JsonNode json(HttpResponse<InputStream> response) {
     try (InputStream body = response.body()) {
       return JsonTrees.read(body);

@@ -3,6 +3,7 @@ package dev.muster.cli.discovery;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.muster.cli.api.ApiClient;
+import dev.muster.cli.api.ApiRequest;
 import dev.muster.cli.api.ConnectionOptions;
 import dev.muster.cli.output.Terminal;
 import java.io.IOException;
@@ -20,6 +21,9 @@ import picocli.CommandLine.Parameters;
     name = "register",
     description = "Register an instance that needs no heartbeats, and stays until 'deregister'.")
 public final class RegisterCommand implements Callable<Integer> {
+  private static final List<String> KEPT_FIELDS =
+      List.of("ports", "weight", "zone", "region", "version", "tags", "metadata", "checks");
+
   @Parameters(index = "0", paramLabel = "SERVICE")
   String service = "";
 
@@ -56,6 +60,9 @@ public final class RegisterCommand implements Callable<Integer> {
       description = "Give it traffic only while this path returns 2xx.")
   @Nullable String checkedPath;
 
+  @Option(names = "--replace", description = "Remove the fields and checks that are not named.")
+  boolean replaces;
+
   private final ConnectionOptions connection;
   private final Terminal terminal;
 
@@ -66,8 +73,13 @@ public final class RegisterCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws IOException {
-    var request = connection.request("PUT", "services", service, "instances", instance);
-    var response = connection.open().send(request.json(registration()));
+    ApiClient api = connection.open();
+    ObjectNode body =
+        !replaces && api.jsonIfExists(request("GET")) instanceof ObjectNode current
+            ? current.retain(KEPT_FIELDS)
+            : ApiClient.JSON.createObjectNode();
+    setFields(body);
+    var response = api.send(request("PUT").json(body));
     terminal.result(
         ApiClient.json(response),
         "%s instance %s of %s. %s"
@@ -75,32 +87,47 @@ public final class RegisterCommand implements Callable<Integer> {
                 response.statusCode() == 201 ? "Registered" : "Updated",
                 instance,
                 service,
-                checksTcp || checkedPath != null
-                    ? "It gets traffic while its checks pass."
-                    : "It has no check, so it counts as healthy until you deregister it."));
+                body.path("checks").isEmpty()
+                    ? "It has no check, so it counts as healthy until you deregister it."
+                    : "It gets traffic while its checks pass."));
     return 0;
   }
 
-  private ObjectNode registration() {
-    ObjectNode body =
-        ApiClient.JSON
-            .createObjectNode()
+  private ApiRequest request(String method) {
+    return connection.request(method, "services", service, "instances", instance);
+  }
+
+  /** Sets what the options name. Tags replace all tags, and metadata only the same keys. */
+  private void setFields(ObjectNode body) {
+    body.setAll(
+        body.objectNode()
             .put("ephemeral", false)
             .put("address", address)
             .put("port", port)
             .put("zone", zone)
             .put("version", version)
             .put("weight", weight)
-            .removeNulls();
-    tags.forEach(body.putArray("tags")::add);
-    metadata.forEach(body.putObject("metadata")::put);
-    ArrayNode checks = body.putArray("checks");
+            .removeNulls());
+    if (!tags.isEmpty()) {
+      tags.forEach(body.putArray("tags")::add);
+    }
+    metadata.forEach(body.withObjectProperty("metadata")::put);
     if (checksTcp) {
-      checks.addObject().put("id", "tcp").put("type", "tcp");
+      check(body, "tcp");
     }
     if (checkedPath != null) {
-      checks.addObject().put("id", "http").put("type", "http").put("path", checkedPath);
+      check(body, "http").put("path", checkedPath);
     }
-    return body;
+  }
+
+  /** Returns the instance's first check of a type, which is added if there is none. */
+  private static ObjectNode check(ObjectNode body, String type) {
+    ArrayNode checks = body.withArrayProperty("checks");
+    return checks
+        .valueStream()
+        .filter(check -> check.path("type").asText().equals(type))
+        .map(ObjectNode.class::cast)
+        .findFirst()
+        .orElseGet(() -> checks.addObject().put("id", type).put("type", type));
   }
 }

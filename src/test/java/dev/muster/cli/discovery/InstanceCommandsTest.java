@@ -20,6 +20,31 @@ import org.junit.jupiter.api.Test;
 @QuarkusTest
 class InstanceCommandsTest extends CliFixture {
   @Test
+  void registeringAgainKeepsWhatIsNotNamed() {
+    String register = "register db p --address 127.0.0.1 --port " + RestAssured.port;
+    String rules = "{\"weights\":[{\"where\":\"zone=z\",\"weight\":7}]}";
+    ok((register + " --check-tcp --check-http /a --zone z --tag t --meta a=1").split(" ", -1));
+    given().contentType("application/json").body(rules).put(api("/services/db/weights"));
+
+    ok((register + " --check-http /b --meta b=2").split(" ", -1));
+    var kept = given().get(api("/services/db/instances/p")).jsonPath();
+    ok((register + " --weight 2").split(" ", -1));
+    var weighted = given().get(api("/services/db/instances/p")).jsonPath();
+    ok((register + " --replace").split(" ", -1));
+    var replaced = given().get(api("/services/db/instances/p")).jsonPath();
+
+    assertEquals(1, kept.getInt("weight"), "a rule's weight does not become the instance's own");
+    assertEquals(2, weighted.getInt("weight"));
+    assertEquals(2, weighted.getList("checks").size());
+    assertEquals("/b", weighted.getString("checks.find { it.type == 'http' }.path"));
+    assertEquals(Map.of("a", "1", "b", "2"), weighted.getMap("metadata"));
+    assertEquals(List.of("t"), weighted.getList("tags"));
+    assertEquals("z", weighted.getString("zone"));
+    assertNull(replaced.get("checks"));
+    assertNull(replaced.get("zone"));
+  }
+
+  @Test
   void anInstanceNeedsNoHeartbeatsAndStaysUntilItIsDeregistered() throws IOException {
     String register = "register cart c1 --address 127.0.0.1 --port 81";
     String labels = " --tag a --tag b --meta path=/x=1 --zone z --version 2 --weight 3";
