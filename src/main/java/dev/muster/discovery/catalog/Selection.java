@@ -95,7 +95,7 @@ public record Selection(
     return switch (worst) {
       case PASSING -> result == Result.SERVING || result == Result.KEPT;
       case WARNING -> result != Result.OUT;
-      case CRITICAL -> !traffic.isWithdrawn();
+      case CRITICAL -> true;
     };
   }
 

@@ -49,7 +49,7 @@ class WhoGetsTrafficTest {
   private static final String CHANGES =
       """
       Warning: `service.down`
-      Critical: Java client with `all()`
+      Critical: `form=compact`, Java client with `all()`
       Silent and protected: Problems
       Drained: Java client with `all()`
       In maintenance: Java client with `all()`
@@ -58,10 +58,10 @@ class WhoGetsTrafficTest {
       Weight 0 and warning: Prometheus, `service.down`
       Offline in Nacos: `health=passing`, `health=warning`, `form=compact`, DNS, Prometheus, Counts, Problems, `service.down`
       Offline in Nacos, and 5 by a rule: `health=passing`, `health=warning`, `form=compact`, Java client, Java client with `all()`, DNS, Consul DNS, Consul, Eureka, ZooKeeper, Prometheus, A bridge's copy, Counts, Problems, `service.down`
-      Unhealthy in Nacos: `health=passing`, `health=warning`, DNS, Prometheus, Counts, Problems, `service.down`
+      Unhealthy in Nacos: `health=passing`, `health=warning`, `form=compact`, DNS, Prometheus, Counts, Problems, `service.down`
       Unhealthy in Nacos, and 5 by a rule: `health=passing`, `health=warning`, `form=compact`, Java client, Java client with `all()`, DNS, Consul DNS, Consul, Eureka, ZooKeeper, Prometheus, A bridge's copy, Counts, Problems, `service.down`
       `OUT_OF_SERVICE` in Eureka: Java client with `all()`
-      `DOWN` in Eureka: Java client with `all()`
+      `DOWN` in Eureka: `form=compact`, Java client with `all()`
       """;
 
   @Inject LocalStore store;

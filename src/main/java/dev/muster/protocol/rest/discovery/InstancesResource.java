@@ -109,7 +109,7 @@ public class InstancesResource {
       @Parameter(
               description =
                   "`compact` returns each instance as an array of id, address, port, weight and"
-                      + " zone. It omits instances taken out of traffic and is not paginated")
+                      + " zone. It omits critical and drained instances, and is not paginated")
           @RestQuery
           @Schema(enumeration = "compact")
           @Nullable String form,
@@ -195,8 +195,8 @@ public class InstancesResource {
     boolean compact = format.form() != null;
     boolean firstPage = format.cursor() == null;
     Cursor page = format.page();
-    // The compact form cannot mark drained instances, so it must omit them.
-    Selection selection = filter.selection(preferences, compact ? Health.CRITICAL : null, null);
+    // The compact form cannot mark the instances that are out of traffic, so it must omit them.
+    Selection selection = filter.selection(preferences, compact ? Health.WARNING : null, null);
     var json =
         new SharedJson<ServiceView>(
             views,
