@@ -269,7 +269,15 @@ final class ConfigFiller {
       boolean lacksSecrets =
           object.kind() != ConfigObject.Kind.SECRET
               && layers.layers().stream().anyMatch(Layer::isSecret);
-      byte[] content = object.content(lacksSecrets ? plainValues(effective) : effective.values());
+      SortedMap<String, Property> values =
+          lacksSecrets ? plainValues(effective) : effective.values();
+      if (effective.unresolved().stream()
+          .anyMatch(reference -> values.containsKey(reference.key()))) {
+        throw MusterException.field(
+            ConfigObject.KEY,
+            "A value has a ${reference} to a missing key, which the program would get as text. Define the key, or give the reference a default. The effective configuration lists it as 'unresolved'.");
+      }
+      byte[] content = object.content(values);
       if (!writer.hasFilled(object) || !object.checksum().equals(Sha256.hex(content))) {
         write(object, content, layers.layers());
       }

@@ -70,6 +70,24 @@ class ConfigFillerTest extends BridgeFixture {
   }
 
   @Test
+  void aReferenceWithoutAValueIsWrittenOnlyForAProgramThatResolvesIt() {
+    allow("*");
+    kind = ConfigObject.Kind.SECRET;
+    ObjectNode variables = object("cart");
+    variables.withObject("/metadata/annotations").put(ConfigObject.KEY, "app.env");
+    publish("cart.yaml", "password: ${DB_PW}", false);
+    assertLinesMatch(
+        List.of("A value has a .* to a missing key.*"),
+        round(variables).problems().stream().map(Problem::detail).toList());
+    assertEquals(List.of(), requests);
+
+    assertEquals(1, round(object("cart")).filled());
+    publish("cart.yaml", "password: ${DB_PW:none}", false);
+    assertEquals(List.of(), round(variables).problems());
+    assertEquals(2, requests.size());
+  }
+
+  @Test
   void fillsAndAuditsOnlyTheAllowedApplications() {
     allow("cart");
     List.of("cart.yaml", "pay.yaml", "cart-admin.yaml", "cart-admin-prod.yaml")
