@@ -127,7 +127,11 @@ test("the audit log is listed, filtered and verified", async () => {
   const browser = await env.openWindow();
   const { page } = browser;
   await browser.go("/events?tab=audit");
-  await page.getByRole("row", { name: /eve config.put .*audited.yaml a first try done/ }).waitFor();
+  await page
+    .getByRole("row", {
+      name: /anonymous, claiming to be eve config.put .*audited.yaml a first try done/,
+    })
+    .waitFor();
   await page.getByRole("row", { name: /finn sign-in access\/session refused/ }).waitFor();
   await page.getByRole("button", { name: "Verify integrity" }).click();
   await page.getByText("Audit log verified on n1").waitFor();

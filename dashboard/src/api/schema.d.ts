@@ -13691,6 +13691,8 @@ export interface operations {
                 items?: string;
                 /** @description The client's labels, for example `zone=a,tier=gold` */
                 labels?: string;
+                /** @description `true` masks the secret values, so that no reveal is audited. Requires `as=json` */
+                masked?: boolean;
                 /** @description `true` leaves out the secrets that the caller may not reveal, and lists them in `ignored`. They may override any value. Requires `as=json` */
                 partial?: boolean;
                 /** @description Comma-separated profiles. Later profiles override earlier ones */

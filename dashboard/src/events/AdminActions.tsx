@@ -39,7 +39,7 @@ function EventTable({ events }: { events: readonly AuditEvent[] }) {
         <Tr>
           <Th>Time</Th>
           <Th>Event</Th>
-          <Th>User</Th>
+          <Th>Author</Th>
           <Th>Reason</Th>
           <Th>Source</Th>
         </Tr>
@@ -55,7 +55,7 @@ function EventTable({ events }: { events: readonly AuditEvent[] }) {
                 <EventDescription event={event} />
               </div>
             </Td>
-            <Td dataLabel="User">{event.author}</Td>
+            <Td dataLabel="Author">{event.author}</Td>
             <Td dataLabel="Reason" className="muster-message" modifier="breakWord">
               {event.message}
             </Td>

@@ -178,7 +178,7 @@ function Records({ records, search }: { records: readonly Entry[]; search: strin
                 {record.message !== undefined && (
                   <span className="muster-message muster-subtle"> {record.message}</span>
                 )}
-                {record.subject === "audit" && (
+                {(record.subject === "audit" || "weights" in record.facts) && (
                   <span className="muster-subtle"> {formatFacts(record.facts)}</span>
                 )}
                 <Items record={record} search={search} />
@@ -207,12 +207,18 @@ function Records({ records, search }: { records: readonly Entry[]; search: strin
 
 const OUTCOMES = { done: "green", refused: "red", failed: "orange", unknown: "grey" } as const;
 
-/** Shows the authenticated identity, and the self-declared author if that differs. */
-function Actor({ record: { who, author, from, node, facts } }: { record: Entry }) {
+/** Shows the authenticated identity, and the self-declared name if that differs. */
+function Actor({ record: { who, author, from, node, action, facts, outcome } }: { record: Entry }) {
   if (from === undefined) return node; // The node acted on its own.
-  // A sign-in attempt has no authenticated identity yet.
   if (who === undefined) {
-    return author ?? facts.user ?? <span className="muster-subtle">anonymous</span>;
+    // A sign-in has no identity yet, but its success proves the name.
+    if (facts.user !== undefined && action === "sign-in" && outcome === "done") return facts.user;
+    const claimed = author ?? facts.user;
+    return (
+      <span className="muster-subtle">
+        anonymous{claimed !== undefined && `, claiming to be ${claimed}`}
+      </span>
+    );
   }
   return (
     <div>

@@ -99,7 +99,7 @@ function ColumnValue({ name, column }: { name: string; column: ValueColumn }) {
             Raw:{" "}
             <Value
               name={`raw ${name} for ${title}`}
-              property={{ ...property, value: property.raw }}
+              property={{ ...property, value: property.raw, reveal: property.revealRaw }}
             />
           </span>
         )}

@@ -11,7 +11,7 @@ import { Value } from "./Value";
 export function Layers({ column }: { column: ValueColumn }) {
   const { namespace, layers, ignored, properties, unresolved, title } = column;
   // What looks like a reference in a secret value may be part of a password.
-  const secretKeys = new Set(properties.filter(({ secret }) => secret).map(({ key }) => key));
+  const secrets = new Map(properties.filter(({ secret }) => secret).map((at) => [at.key, at]));
   return (
     <div className="values-sources">
       <b>{title}</b>
@@ -59,7 +59,7 @@ export function Layers({ column }: { column: ValueColumn }) {
             <div key={`${key} ${reference}`}>
               <Value
                 name={`reference in ${key}`}
-                property={{ value: `\${${reference}}`, secret: secretKeys.has(key) }}
+                property={secrets.get(key) ?? { value: `\${${reference}}` }}
               />{" "}
               in <code>{key}</code>, <SourceLink namespace={namespace} item={item} line={line} />
             </div>

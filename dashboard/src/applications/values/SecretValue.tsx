@@ -1,5 +1,6 @@
 import { Button } from "@patternfly/react-core";
-import { useState } from "react";
+import { useMutation } from "@tanstack/react-query";
+import type { Reveal } from "./masking";
 
 /** Fixed length, so that the mask does not give away the length of the secret. */
 export const MASK = "••••••••";
@@ -8,14 +9,20 @@ export const MASK = "••••••••";
 export function SecretValue({
   name,
   value,
+  reveal,
 }: {
   /** Completes the button's accessible name, as in "Reveal db.password". */
   name: string;
+  /** The secret or, with `reveal`, its mask. */
   value: string;
+  reveal?: Reveal | undefined;
 }) {
-  const [revealed, setRevealed] = useState<string>();
-  const isRevealed = revealed === value;
-  const action = isRevealed ? "Hide" : "Reveal";
+  const revealing = useMutation({
+    mutationFn: (current: string) => reveal?.() ?? Promise.resolve(current),
+    gcTime: 0,
+  });
+  const text = revealing.variables === value ? revealing.data : undefined;
+  const action = text === undefined ? "Reveal" : "Hide";
   return (
     <span>
       {/* The button comes first, so that a long value cannot push it out of a table cell. */}
@@ -23,13 +30,15 @@ export function SecretValue({
         variant="link"
         isInline
         aria-label={`${action} ${name}`}
-        onClick={() => setRevealed(isRevealed ? undefined : value)}
+        isAriaDisabled={revealing.isPending}
+        onClick={() => (text === undefined ? revealing.mutate(value) : revealing.reset())}
       >
         {action}
       </Button>{" "}
-      <span className="muster-mono" title={isRevealed ? value : undefined}>
-        {isRevealed ? value : MASK}
+      <span className="muster-mono" title={text}>
+        {text ?? MASK}
       </span>
+      {revealing.error && <span role="alert"> {revealing.error.message}</span>}
     </span>
   );
 }

@@ -5,15 +5,15 @@ import { SecretValue } from "./SecretValue";
 /** The value of a property or override, masked if it is secret. */
 export function Value({
   name,
-  property: { value, kind, secret },
+  property: { value, kind, secret, reveal },
   other,
 }: {
   name: string;
-  property: Pick<Property, "value" | "secret"> & { kind?: string };
+  property: Pick<Property, "value" | "secret" | "reveal"> & { kind?: string };
   /** The property that this one is compared with. */
   other?: Property | undefined;
 }) {
-  if (secret) return <SecretValue name={name} value={value} />;
+  if (secret) return <SecretValue name={name} value={value} reveal={reveal} />;
   if (value === "") {
     return <span className="muster-subtle">{kind === "null" ? "null" : "empty"}</span>;
   }

@@ -1,9 +1,10 @@
 import { useQueries, useQuery } from "@tanstack/react-query";
 import { call, formWith, get, getAll, type Schemas } from "../../api/http";
 import { useDebounced } from "../../ui/useDebounced";
+import { withReveals, type MaskedConfiguration, type MaskedProperty } from "./masking";
 
-export type Configuration = Schemas["Configuration"];
-export type Property = Schemas["EffectiveProperty"];
+export type Configuration = MaskedConfiguration;
+export type Property = MaskedProperty;
 export type Keys = Schemas["Keys"];
 
 /** Selects an effective configuration. */
@@ -48,9 +49,12 @@ async function getEffective(
   signal: AbortSignal,
   canaries?: true,
 ): Promise<Configuration> {
+  const path = { namespace, app };
   const query = { profile, labels, asApplication: true, partial: true, canaries };
-  const options = { path: { namespace, app }, query, signal };
-  return formWith("activeProfiles", await get(EFFECTIVE, options));
+  const masked = await get(EFFECTIVE, { path, query: { ...query, masked: true }, signal });
+  return withReveals(formWith("activeProfiles", masked), async () =>
+    formWith("activeProfiles", await get(EFFECTIVE, { path, query })),
+  );
 }
 
 /** The effective configuration of each scope, by the application's own rules. */

@@ -500,6 +500,12 @@ public final class Call {
     reveals().addDecrypted(namespace, item, ciphertext);
   }
 
+  /** Takes back the marks, because the secrets have been masked in the result. */
+  public synchronized void unmarkSecrets() {
+    revealedSecret = false;
+    reveals = null;
+  }
+
   private synchronized Reveals reveals() {
     revealedSecret = true;
     Reveals current = reveals;

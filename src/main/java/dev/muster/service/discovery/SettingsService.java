@@ -22,7 +22,10 @@ import dev.muster.store.replicated.ReplicatedStore;
 import io.smallrye.mutiny.Uni;
 import jakarta.inject.Singleton;
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletionStage;
 import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -77,7 +80,7 @@ public class SettingsService {
       @Nullable Long expectedVersion) {
     return call.perform(Action.SERVICE_PUT, key.address())
         .submit(
-            () -> fenced(call).update(key.namespace(), key.name(), expectedVersion, change),
+            () -> update(call, Action.SERVICE_PUT, key, expectedVersion, change),
             result -> changed(key, result).createdIf(result.created()));
   }
 
@@ -87,12 +90,8 @@ public class SettingsService {
     return call.perform(Action.WEIGHTS_PUT, key.address())
         .submit(
             () ->
-                fenced(call)
-                    .update(
-                        key.namespace(),
-                        key.name(),
-                        expectedVersion,
-                        old -> old.withWeights(rules)),
+                update(
+                    call, Action.WEIGHTS_PUT, key, expectedVersion, old -> old.withWeights(rules)),
             result -> changed(key, result));
   }
 
@@ -100,8 +99,44 @@ public class SettingsService {
       Call call, ServiceKey key, @Nullable Long expectedVersion) {
     return call.perform(Action.SERVICE_DELETE, key.address())
         .submit(
-            () -> fenced(call).reset(key.namespace(), key.name(), expectedVersion),
+            () -> {
+              var before = ServiceSettings.of(store.local().tree().find(key.path()));
+              auditWeights(call, Action.SERVICE_DELETE, key, before, ServiceSettings.DEFAULT);
+              return fenced(call).reset(key.namespace(), key.name(), expectedVersion);
+            },
             revision -> Versioned.at(revision, new ServiceReset(key.name(), revision)));
+  }
+
+  private CompletionStage<ServiceSettingsStore.SettingsWritten> update(
+      Call call,
+      Action action,
+      ServiceKey key,
+      @Nullable Long expectedVersion,
+      UnaryOperator<ServiceSettings> change) {
+    UnaryOperator<ServiceSettings> audited =
+        before -> {
+          ServiceSettings after = change.apply(before);
+          auditWeights(call, action, key, before, after);
+          return after;
+        };
+    return fenced(call).update(key.namespace(), key.name(), expectedVersion, audited);
+  }
+
+  /** Adds the old and the new weight rules to the audit record, if they differ. */
+  private static void auditWeights(
+      Call call, Action action, ServiceKey key, ServiceSettings before, ServiceSettings after) {
+    call.recordAuditDetails(
+        action,
+        String.join("/", key.address().segments()),
+        before.weights().equals(after.weights())
+            ? Map.of()
+            : Map.of("weightsBefore", weights(before), "weights", weights(after)));
+  }
+
+  private static String weights(ServiceSettings settings) {
+    return settings.weights().stream()
+        .map(rule -> rule.weight() + " for " + (rule.where().isAll() ? "all" : rule.where()))
+        .collect(Collectors.joining("; "));
   }
 
   private ServiceSettingsStore fenced(Call call) {

@@ -254,6 +254,9 @@ final class EffectiveQuery<T> implements StateQuery<T> {
           for (String item : view.secrets) {
             SecretAccess.tryReveal(call, new ItemKey(query.client().namespace(), item));
           }
+          if (read.isMasked()) {
+            call.unmarkSecrets();
+          }
           if (isTracked) {
             node.tracker.delivered(call, query.client(), view.reading);
           }

@@ -9,10 +9,21 @@ import java.util.function.Supplier;
  * @param asApplication whether the application's own loader and items replace the query's
  * @param withCanaries whether an identified caller gets its canaries
  * @param encoding is asked for after the state has been read, and may throw
+ * @param isMasked whether the encoding has no secret values, so that no reveal is audited
  */
 public record EffectiveRead(
     AppQuery query,
     boolean asApplication,
     boolean withCanaries,
     Tracking tracking,
-    Supplier<Encoding> encoding) {}
+    Supplier<Encoding> encoding,
+    boolean isMasked) {
+  public EffectiveRead(
+      AppQuery query,
+      boolean asApplication,
+      boolean withCanaries,
+      Tracking tracking,
+      Supplier<Encoding> encoding) {
+    this(query, asApplication, withCanaries, tracking, encoding, false);
+  }
+}

@@ -17,6 +17,7 @@ import dev.muster.config.effective.search.Folders;
 import dev.muster.config.item.ItemMetadata;
 import dev.muster.error.ErrorCode;
 import dev.muster.error.MusterException;
+import dev.muster.format.json.Json;
 import dev.muster.service.Action;
 import dev.muster.service.Addresses;
 import dev.muster.service.Call;
@@ -28,6 +29,7 @@ import dev.muster.service.config.DeliveryTracker;
 import dev.muster.service.config.ItemKey;
 import dev.muster.service.config.ItemWatches;
 import dev.muster.service.config.SecretAccess;
+import dev.muster.service.config.Tracking;
 import dev.muster.service.config.WriteResults;
 import dev.muster.service.watch.BlockingQueries;
 import dev.muster.service.watch.Read;
@@ -57,6 +59,7 @@ public class EffectiveService {
   private final BlockingQueries queries;
   private final DeliveryTracker tracker;
   private final MergeBudget merges = new MergeBudget(Heap.MERGE_BYTES, MERGE_PATIENCE);
+  private final SecretMasks masks = new SecretMasks();
   private final EffectiveQuery.Shared shared;
 
   EffectiveService(
@@ -97,6 +100,21 @@ public class EffectiveService {
           return new Watch<>(call, options, point, query.subscription, query)
               .after(options.known().isEmpty() ? seat(call, read) : null);
         });
+  }
+
+  /** Returns a read for a person, as JSON with masked secrets. It is no delivery and no reveal. */
+  public EffectiveRead masked(EffectiveRead read) {
+    ClientSpec client = read.query().client();
+    var json =
+        new Encoding(
+            "masked", merged -> Json.encode(masks.apply(Configuration.of(client, merged))));
+    return new EffectiveRead(
+        read.query(),
+        read.asApplication(),
+        read.withCanaries(),
+        new Tracking("", false),
+        () -> json,
+        true);
   }
 
   /** Returns the decision whether a starting process is a canary, or null if none is pending. */

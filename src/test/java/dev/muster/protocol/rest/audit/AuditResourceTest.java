@@ -1,6 +1,7 @@
 package dev.muster.protocol.rest.audit;
 
 import static io.restassured.RestAssured.given;
+import static org.hamcrest.Matchers.contains;
 import static org.hamcrest.Matchers.containsString;
 import static org.hamcrest.Matchers.endsWith;
 import static org.hamcrest.Matchers.equalTo;
@@ -98,6 +99,26 @@ class AuditResourceTest {
         .statusCode(201)
         .extract()
         .path("token");
+  }
+
+  @Test
+  void recordsTheOldAndTheNewWeightRules() {
+    String service = API + "/namespaces/" + namespace + "/services/cart";
+    for (int weight : List.of(5, 0)) {
+      as(admin)
+          .contentType(ContentType.JSON)
+          .body("{\"weights\":[{\"where\":\"version=2\",\"weight\":" + weight + "}]}")
+          .put(service + "/weights")
+          .then()
+          .statusCode(200);
+    }
+    as(admin).delete(service).then().statusCode(200);
+
+    records()
+        .body(
+            "records.take(3).facts.weightsBefore",
+            contains("0 for version=2", "5 for version=2", ""))
+        .body("records.take(3).facts.weights", contains("", "0 for version=2", "5 for version=2"));
   }
 
   @Test

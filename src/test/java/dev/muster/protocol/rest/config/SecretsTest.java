@@ -5,7 +5,9 @@ import static org.hamcrest.Matchers.contains;
 import static org.hamcrest.Matchers.containsString;
 import static org.hamcrest.Matchers.endsWith;
 import static org.hamcrest.Matchers.equalTo;
+import static org.hamcrest.Matchers.hasItems;
 import static org.hamcrest.Matchers.hasSize;
+import static org.hamcrest.Matchers.not;
 import static org.hamcrest.Matchers.notNullValue;
 import static org.hamcrest.Matchers.nullValue;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -132,6 +134,40 @@ class SecretsTest {
     if (etag != null) { // A conditional read must not confirm a cached copy either.
       assertRequiresReveal(as(reader).header("If-None-Match", etag).get(shop + path).then());
     }
+  }
+
+  @Test
+  void aMaskedConfigurationHasNoSecretValueAndIsNoReveal() {
+    as(writer).body("a: hunter3\nb: hunter${hunter4}").put(item).then().statusCode(200);
+    as(writer)
+        .body("muster.include: db.yaml\na: plain\nurl: x-${b}\nnested: ${${b}}")
+        .put(shop + "/configs/web/application.yaml");
+    String effective = shop + "/effective/web?masked=";
+    // The audit log outlives a run of the tests, so the caller's name must be new.
+    String who = "masked-" + System.nanoTime();
+    app = token(who, "\"read\",\"reveal\"");
+    String reveals = API + "/audit?action=secret.reveal&who=" + who;
+
+    for (int i = 0; i < 2; i++) { // The second read gets the shared view.
+      as(app)
+          .get(effective + true)
+          .then()
+          .body(not(containsString("hunter")))
+          .body("properties.key", hasItems("a", "b", "url"))
+          .body("properties.find { it.key == 'url' }.raw", equalTo("x-${b}"));
+    }
+    as(admin).get(reveals).then().body("records", hasSize(0));
+
+    String url = "properties.find { it.key == 'url' }.value";
+    String mask = as(app).get(effective + true).path(url);
+    as(app).get(effective + "true&profile=dev").then().body(url, equalTo(mask));
+    as(writer).body("a: hunter3\nb: hunter5").put(item).then().statusCode(200);
+    as(app).get(effective + true).then().body(url, not(equalTo(mask)));
+
+    as(app).get(effective + false).then().body(containsString("hunter3"));
+    as(admin).get(reveals).then().body("records", hasSize(1));
+    assertRequiresReveal(as(reader).get(effective + true).then());
+    as(app).get(effective + "true&as=flat").then().statusCode(400);
   }
 
   @Test

@@ -140,8 +140,13 @@ public class EffectiveResource {
       @Parameter(description = "`true` previews the configuration with all canaries published")
           @RestQuery
           boolean canaries,
+      @Parameter(
+              description =
+                  "`true` masks the secret values, so that no reveal is audited. Requires `as=json`")
+          @RestQuery
+          boolean masked,
       @BeanParam PollParams poll) {
-    EffectiveRead read = read(params, rollouts, asApplication, canaries, poll);
+    EffectiveRead read = read(params, rollouts, asApplication, canaries, masked, poll);
     boolean isMinimal = Headers.prefersMinimal(CurrentRequest.context());
     counts.acceptWithPoll();
     return configs
@@ -157,8 +162,9 @@ public class EffectiveResource {
       boolean rollouts,
       boolean asApplication,
       boolean canaries,
+      boolean masked,
       PollParams poll) {
-    EffectiveRead read = read(params, rollouts, asApplication, canaries, poll);
+    EffectiveRead read = read(params, rollouts, asApplication, canaries, masked, poll);
     if (PropertyForm.named(params.as())
         .filter(form -> !form.contentType().equals(HttpResult.JSON))
         .isPresent()) {
@@ -172,19 +178,25 @@ public class EffectiveResource {
       boolean rollouts,
       boolean asApplication,
       boolean canaries,
+      boolean masked,
       PollParams poll) {
     if (asApplication && params.hasOwnRules()) {
       throw MusterException.invalidParameter(
           "asApplication", "must not be combined with items, extensions or as=spring");
     }
+    if (masked && !params.isDetailed()) {
+      throw MusterException.invalidParameter("masked", "requires as=json");
+    }
     AppQuery query = params.isSpring() ? params.springQuery(spring) : params.query();
     Encoding encoding = encoding(params, query.client());
-    return new EffectiveRead(
-        new AppQuery(query.client(), query.resolve(), query.partial(), canaries),
-        asApplication,
-        rollouts && !canaries,
-        ConfigHttp.tracking(poll),
-        () -> encoding);
+    var read =
+        new EffectiveRead(
+            new AppQuery(query.client(), query.resolve(), query.partial(), canaries),
+            asApplication,
+            rollouts && !canaries,
+            ConfigHttp.tracking(poll),
+            () -> encoding);
+    return masked ? configs.masked(read) : read;
   }
 
   private Encoding encoding(EffectiveParams params, ClientSpec client) {
