@@ -42,7 +42,7 @@ public final class ClusterRestore {
    */
   public static long restore(Backup backup, Path dataDirectory)
       throws IOException, InterruptedException {
-    // // Wait for the next second, so that consecutive restores get different first revisions.
+    // Wait for the next second, so that consecutive restores get different first revisions.
     Instant now = Instant.now();
     Instant next = now.truncatedTo(ChronoUnit.SECONDS).plusSeconds(1);
     Thread.sleep(Duration.between(now, next).toMillis() + 1);

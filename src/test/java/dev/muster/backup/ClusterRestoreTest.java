@@ -90,7 +90,7 @@ class ClusterRestoreTest {
     assertEquals(revision + 1, write("n3", "restored"));
     awaitVoters();
 
-    // // The first node loses its disk, and restarts with its old member list and join=false.
+    // The first node loses its disk, and restarts with its old member list and join=false.
     stopAndMoveData("n1");
     configs.put("n1", withMembersUpToSelf(withAllMembers, false));
     start("n1");

@@ -10,7 +10,7 @@ public final class SecretException extends MusterException {
   public SecretException(ErrorCode code, String detail) {
     super(code, detail);
     if (code == ErrorCode.NO_MASTER_KEY) {
-      notDone(); // // Lets the client retry on another node, which may have the key.
+      notDone(); // Lets the client retry on another node, which may have the key.
     } else if (code == ErrorCode.NOT_ALLOWED) {
       with("verb", "reveal");
     }

@@ -134,7 +134,7 @@ public final class SpringYaml {
       return name instanceof String text ? text : "[" + name + "]";
     }
     count.add(1, depth, span(key.getStartMark()));
-    if (key instanceof SequenceNode list) { // // YAML parses an unquoted key [a.b] as a list.
+    if (key instanceof SequenceNode list) { // YAML parses an unquoted key [a.b] as a list.
       return "[" + list.getValue().stream().map(item -> name(item, depth + 1)).toList() + "]";
     }
     throw problem(key, "A key must not be a mapping. Quote text that starts with '{'.");
@@ -149,7 +149,7 @@ public final class SpringYaml {
       return "";
     }
     if (text.isEmpty() && tag.getValue().startsWith("!")) {
-      return ParseStrings.shorten(tag.getValue()); // // YAML parses an unquoted !prod as a tag.
+      return ParseStrings.shorten(tag.getValue()); // YAML parses an unquoted !prod as a tag.
     }
     Object typed =
         TYPED.contains(tag) && text.length() <= FormatLimits.NUMBER_CHARS_MAX

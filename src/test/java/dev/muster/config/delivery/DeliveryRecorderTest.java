@@ -134,7 +134,7 @@ class DeliveryRecorderTest extends DeliveryFixture {
     clockMillis++;
     reportApplied(
         two, "web",
-        7); // // The client is back on 7, but the node that sent it crashed before recording that.
+        7); // The client is back on 7, but the node that sent it crashed before recording that.
     runScheduled();
     assertEquals(List.of("web: 7 applied, 9 applied"), statusLines());
   }
