@@ -7,18 +7,18 @@ import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
-import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Remembers the starts and the ends of a cohort's processes, which no later state shows. A loss
- * speaks against the change until another process has done better with it. Not thread-safe.
+ * Judges the starts and exits of a cohort's processes, which no later state shows. A process that
+ * is lost with the change counts against it until another process has done better. Not thread-safe.
  */
 public final class Turnover {
   /**
    * A process that has failed to start or has ended, with the change.
    *
-   * @param isSuspicious false if it is outlived, or belongs to an earlier phase of the retest
+   * @param isSuspicious false once another process has run the change for longer, or the retest has
+   *     entered its next phase
    */
   public record Loss(Cause cause, Observed process, long atMillis, boolean isSuspicious) {
     /** Only another start shows whether such an exit was chance, and that may come much later. */
@@ -26,8 +26,13 @@ public final class Turnover {
       return process.member().exposure().startMillis() != null;
     }
 
-    private Loss settled() {
+    private Loss withoutSuspicion() {
       return new Loss(cause, process, atMillis, false);
+    }
+
+    /** Running for longer says nothing about a failed start. */
+    private boolean isRefutedBy(List<Observed> running) {
+      return cause != Cause.NOT_STARTED && hasAnotherRunLonger(process, running);
     }
   }
 
@@ -56,31 +61,45 @@ public final class Turnover {
       boolean hasFailedToStart,
       Set<Cause> unrelated) {}
 
-  private final List<Loss> losses = new ArrayList<>();
-  private final Set<Cause> unrelated = EnumSet.noneOf(Cause.class);
   private final EvidenceRules rules;
-  private @Nullable Retest retest;
-  private boolean hasStartedWith;
+  private final StartsAndExits events = new StartsAndExits();
+  private final List<Loss> losses = new ArrayList<>();
+  private RetestPhase phase = new RetestPhase(null);
 
-  private boolean hasFailedToStart;
-
-  /** Whether exits and starts have alternated recently. */
-  private boolean isCrashLoop;
-
+  /** The fewest processes that have run while all were well, or 0 if they never were. */
   private int wellBefore;
-  private int departures;
-  private int shortLives;
+
   private long retiredMillis;
 
-  /** The time that the leader has watched, by which the events are dated. */
-  private long watchedMillis;
+  /** Whether the cohort's processes also exit without the change, as jobs do. */
+  private boolean exitsWithoutChange;
 
-  private long lastStartMillis = -1;
-  private long unrelatedStartMillis;
-  private long restartedMillis = -1;
-  private long lastExitMillis = -TrialTimes.BACKOFF_MILLIS_MAX;
-  private long startWithoutMillis = -1;
-  private long failedStartMillis;
+  /** A phase of a retest or the time before any, with the exits of processes without the change. */
+  private static final class RetestPhase {
+    final @Nullable Retest retest;
+    int departures;
+
+    /** The departures of new processes, at about the age at which the retested failure showed. */
+    int similarDepartures;
+
+    RetestPhase(@Nullable Retest retest) {
+      this.retest = retest;
+    }
+
+    void countDeparture(boolean isNew, long ageMillis) {
+      departures++;
+      if (isNew
+          && retest != null
+          && ageMillis >= retest.onsetMillis() / 2
+          && ageMillis <= retest.onsetMillis() + TrialTimes.OUTLIVE_MILLIS) {
+        similarDepartures++;
+      }
+    }
+
+    boolean awaitsResult() {
+      return retest != null && retest.awaitsResult();
+    }
+  }
 
   Turnover(EvidenceRules rules) {
     this.rules = rules;
@@ -88,39 +107,42 @@ public final class Turnover {
 
   /** In a bake time, the lost processes keep the change, so their losses outlast a phase. */
   void startPhase(Retest next) {
-    retest = next;
-    losses.removeIf(loss -> !rules.othersKeepChange() || next.phase() == Phase.CLEARED);
-    losses.replaceAll(Loss::settled);
-    departures = 0;
-    shortLives = 0;
+    phase = new RetestPhase(next);
+    if (!rules.othersKeepChange() || next.phase() == Phase.CLEARED) {
+      losses.clear();
+    }
+    losses.replaceAll(Loss::withoutSuspicion);
     if (next.phase() == Phase.WITHDRAWN) {
-      hasStartedWith = false;
+      events.changeWithdrawn();
     }
   }
 
   void startRound(long elapsedMillis) {
-    watchedMillis += elapsedMillis;
-    if (watchedMillis - unrelatedStartMillis > TrialTimes.START_MILLIS_MAX) {
-      unrelated.remove(Cause.NOT_STARTED);
-    }
+    events.advance(elapsedMillis);
   }
 
   void started(boolean withChange) {
-    lastStartMillis = watchedMillis;
-    unrelated.remove(Cause.NOT_STARTED);
-
+    events.started(withChange);
     if (withChange) {
-      hasStartedWith = true;
-      hasFailedToStart = false;
       losses.removeIf(loss -> loss.cause == Cause.NOT_STARTED);
-    } else {
-      startWithoutMillis = watchedMillis;
     }
   }
 
+  void failedToStart(Observed process, long waitedMillis) {
+    lost(Cause.NOT_STARTED, process);
+    // A bake time's retest leaves the change to all other starts, so their failures are expected.
+    events.failedToStartWithChange(waitedMillis, rules.othersKeepChange() && phase.awaitsResult());
+  }
+
   void failedToStartWithoutChange() {
-    unrelated.add(Cause.NOT_STARTED);
-    unrelatedStartMillis = watchedMillis;
+    events.failedToStartWithoutChange();
+  }
+
+  void lost(Cause cause, Observed process) {
+    losses.add(new Loss(cause, process, events.nowMillis(), true));
+    if (cause == Cause.EXITED) {
+      events.exitedWithChange();
+    }
   }
 
   /** A deployment ends all older processes, so the exit of one is no loss. */
@@ -128,29 +150,9 @@ public final class Turnover {
     retiredMillis = Math.max(retiredMillis, usedMillis);
   }
 
-  void lost(Cause cause, Observed process) {
-    losses.add(new Loss(cause, process, watchedMillis, true));
-    if (cause == Cause.EXITED) {
-      isCrashLoop =
-          watchedMillis - lastExitMillis < TrialTimes.BACKOFF_MILLIS_MAX
-              && (isCrashLoop || lastStartMillis > lastExitMillis);
-      lastExitMillis = watchedMillis;
-    }
-  }
-
-  /** A start that leaves no report may be seen to fail only after its replacement is up. */
-  void failedToStart(Observed process, long waitedMillis) {
-    lost(Cause.NOT_STARTED, process);
-    hasFailedToStart = true;
-    // A bake time's retest leaves the change to all other starts, so their failures are expected.
-    if (!rules.othersKeepChange() || !isRetesting()) {
-      failedStartMillis = watchedMillis - waitedMillis;
-    }
-  }
-
   /** Notes the orderly end of a process that needed a restart, which is no failure. */
   void restarted() {
-    restartedMillis = watchedMillis;
+    events.exitedForRestart();
   }
 
   /**
@@ -160,102 +162,109 @@ public final class Turnover {
    * @param mayBeJob whether no process of the cohort registers, or is older than the trial
    */
   void departed(boolean isNew, long ageMillis, boolean mayBeJob) {
-    departures++;
-    restartedMillis = -1; // Scaling down ends the canaries too, and they get no successor.
-
-    boolean endsAlike =
-        isNew
-            && retest != null
-            && ageMillis >= retest.onsetMillis() / 2
-            && ageMillis <= retest.onsetMillis() + TrialTimes.OUTLIVE_MILLIS;
-    shortLives += endsAlike ? 1 : 0;
+    events.exitedWithoutChange();
+    phase.countDeparture(isNew, ageMillis);
     // A deployment ends each process once, which must not clear a suspected change.
-    boolean mayBeDeployment = isRetesting() && departures <= wellBefore;
-    if ((isNew && mayBeJob && !mayBeDeployment) || shortLives > Math.max(1, wellBefore)) {
-      unrelated.add(Cause.EXITED);
-    }
+    boolean mayBeDeployment = phase.awaitsResult() && phase.departures <= wellBefore;
+    boolean isJob = isNew && mayBeJob && !mayBeDeployment;
+    exitsWithoutChange |= isJob || phase.similarDepartures > Math.max(1, wellBefore);
     if (!rules.othersKeepChange()) {
-      // A deployment ends the canaries too.
-      losses.removeIf(loss ->
-          loss.cause == Cause.EXITED
-              && (!loss.hasStartedWithChange()
-                  || watchedMillis - loss.atMillis < TrialTimes.CONFIRM_MILLIS));
+      losses.removeIf(this::mayBeEndedByDeployment);
     }
-  }
-
-  private boolean isRetesting() {
-    return retest != null && retest.awaitsResult();
-  }
-
-  /** Returns whether a running process has used the change for longer than a lost one could. */
-  public static boolean isOutlived(Observed lost, List<Observed> running) {
-    return running.stream()
-        .filter(each ->
-            each.standing() == Standing.TRYING && each.wellMillis() >= TrialTimes.OUTLIVE_MILLIS)
-        .anyMatch(each ->
-            Math.max(each.wellMillis(), each.isNew() ? 0 : each.onsetMillis())
-                >= lost.onsetMillis() + TrialTimes.OUTLIVE_MILLIS);
   }
 
   /**
-   * Forgets the losses that have been made good, and returns what is left.
+   * Forgets the losses that no longer count, and returns the state.
    *
    * @param idleMillis how long no process has used the change
    */
   Summary finishRound(List<Observed> running, long idleMillis) {
     int well = (int) running.stream().filter(Observed::isWell).count();
-    Predicate<Loss> isOutlived =
-        loss -> loss.cause != Cause.NOT_STARTED && isOutlived(loss.process, running);
-    losses.replaceAll(loss -> isOutlived.test(loss) ? loss.settled() : loss);
+    int failed = (int) running.stream().filter(each -> each.standing() == Standing.FAILED).count();
+    Set<Cause> unrelated = unrelatedCauses();
+    losses.replaceAll(loss -> loss.isRefutedBy(running) ? loss.withoutSuspicion() : loss);
     losses.removeIf(loss ->
         unrelated.contains(loss.cause)
-            || (loss.cause == Cause.EXITED
-                && idleMillis >= TrialTimes.START_MILLIS_MAX
-                && (rules.othersKeepChange() || !loss.hasStartedWithChange()))
-            || (isOutlived.test(loss) && !(rules.remembersLosses() && lingers(loss, well))));
-    if (losses.isEmpty() && !isRetesting() && well == running.size() && well > 0) {
+            || isUntestableExit(loss, idleMillis)
+            || (loss.isRefutedBy(running) && !isRemembered(loss, well)));
+    if (losses.isEmpty() && !phase.awaitsResult() && well == running.size() && well > 0) {
       // The lowest number leaves out the extra processes of a deployment.
       wellBefore = wellBefore == 0 ? well : Math.min(well, wellBefore);
     }
-    int failed =
-        losses.size()
-            + (int) running.stream().filter(each -> each.standing() == Standing.FAILED).count();
-    // An exit that is outlived, and that no start has followed, is only scaling down, unless the
-    // process was itself a successor.
-    List<Loss> shown =
-        losses.stream()
-            .filter(loss ->
-                loss.cause != Cause.EXITED
-                    || retiredMillis > 0
-                    || isCrashLoop
-                    || lastStartMillis >= loss.atMillis
-                    || !isOutlived.test(loss))
-            .toList();
     return new Summary(
-        shown,
-        wellBefore == 0 ? well + failed : wellBefore,
-        departures,
+        losses.stream().filter(loss -> !isScalingDown(loss, running)).toList(),
+        wellBefore == 0 ? well + failed + losses.size() : wellBefore,
+        phase.departures,
         retiredMillis,
-        restartedMillis > lastStartMillis ? 1 + watchedMillis - restartedMillis : 0,
-        hasStartedWith,
-        startWithoutMillis >= failedStartMillis,
-        hasFailedToStart,
-        Set.copyOf(unrelated));
+        events.successorAwaitedMillis(),
+        events.hasStartedWithChange(),
+        events.hasStartedWithoutChange(),
+        events.hasFailedToStartWithChange(),
+        unrelated);
+  }
+
+  /** Returns whether a running process has used the change for longer than a lost one could. */
+  public static boolean hasAnotherRunLonger(Observed lost, List<Observed> running) {
+    return running.stream()
+        .filter(each -> each.usesChange() && each.wellMillis() >= TrialTimes.OUTLIVE_MILLIS)
+        .anyMatch(each ->
+            Math.max(each.wellMillis(), each.isNew() ? 0 : each.onsetMillis())
+                >= lost.onsetMillis() + TrialTimes.OUTLIVE_MILLIS);
+  }
+
+  private Set<Cause> unrelatedCauses() {
+    Set<Cause> causes = EnumSet.noneOf(Cause.class);
+    if (events.failsToStartWithoutChange()) {
+      causes.add(Cause.NOT_STARTED);
+    }
+    if (exitsWithoutChange) {
+      causes.add(Cause.EXITED);
+    }
+    return causes;
+  }
+
+  /** A deployment that ends a process without the change ends the canaries too. */
+  private boolean mayBeEndedByDeployment(Loss loss) {
+    return loss.cause == Cause.EXITED
+        && (!loss.hasStartedWithChange() || ageMillis(loss) < TrialTimes.CONFIRM_MILLIS);
+  }
+
+  /** Returns whether no process has taken up the change in time to confirm or refute an exit. */
+  private boolean isUntestableExit(Loss loss, long idleMillis) {
+    return loss.cause == Cause.EXITED
+        && idleMillis >= TrialTimes.START_MILLIS_MAX
+        && (rules.othersKeepChange() || !loss.hasStartedWithChange());
   }
 
   /**
-   * A process that has died leaves the application worse until another one replaces it. An exit
-   * shows only once a successor is up, so it is kept for longer.
+   * Returns whether a refuted loss still counts. A process that has died leaves the application
+   * worse until another one replaces it. An exit shows only once a successor is up, so it is kept
+   * for longer.
    */
-  private boolean lingers(Loss loss, int well) {
-    boolean isReplaced = well >= wellBefore || lastStartMillis >= loss.atMillis;
+  private boolean isRemembered(Loss loss, int well) {
+    boolean hasSuccessor = events.hasStartSince(loss.atMillis);
+    boolean isRecent =
+        ageMillis(loss) < (loss.cause == Cause.EXITED ? 3 : 1) * TrialTimes.AFTERMATH_MILLIS;
     boolean awaitsBackoff =
-        isCrashLoop
-            && lastStartMillis < loss.atMillis
-            && watchedMillis - loss.atMillis < TrialTimes.BACKOFF_MILLIS_MAX;
-    return awaitsBackoff
-        || watchedMillis - loss.atMillis
-            < (loss.cause == Cause.EXITED ? 3 : 1) * TrialTimes.AFTERMATH_MILLIS
-        || (loss.process.member().isLeaseExpired() && !isReplaced);
+        events.isCrashLoop() && !hasSuccessor && ageMillis(loss) < TrialTimes.BACKOFF_MILLIS_MAX;
+    boolean leavesGap =
+        loss.process.member().isLeaseExpired() && !hasSuccessor && well < wellBefore;
+    return rules.remembersLosses() && (isRecent || awaitsBackoff || leavesGap);
+  }
+
+  /**
+   * A refuted exit that no start has followed is only scaling down, unless the process was itself
+   * the successor of a retired or crashed one.
+   */
+  private boolean isScalingDown(Loss loss, List<Observed> running) {
+    boolean wasSuccessor = retiredMillis > 0 || events.isCrashLoop();
+    return loss.cause == Cause.EXITED
+        && loss.isRefutedBy(running)
+        && !events.hasStartSince(loss.atMillis)
+        && !wasSuccessor;
+  }
+
+  private long ageMillis(Loss loss) {
+    return events.nowMillis() - loss.atMillis;
   }
 }

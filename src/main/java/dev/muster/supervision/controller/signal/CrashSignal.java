@@ -31,11 +31,12 @@ final class CrashSignal implements Signal {
       if (process.isAlive() || process.member().hasOlderFailure()) {
         continue;
       }
-      boolean isOutlived =
-          process.member().use() == Use.NONE || Turnover.isOutlived(process, cohort.processes());
+      boolean isRefuted =
+          process.member().use() == Use.NONE
+              || Turnover.hasAnotherRunLonger(process, cohort.processes());
       boolean lingers =
           !isComplete || process.member().criticalMillis() < TrialTimes.AFTERMATH_MILLIS;
-      if (!isOutlived || (lingers && round.rules().remembersLosses())) {
+      if (!isRefuted || (lingers && round.rules().remembersLosses())) {
         samples.add(Sample.failing(process, process.standing() == Standing.FAILED));
       }
     }
