@@ -5,14 +5,35 @@ import dev.muster.cli.api.ApiClient;
 import dev.muster.cli.api.CliException;
 import dev.muster.cli.api.ConnectionOptions;
 import dev.muster.cli.wait.ChangeWait;
-import java.util.Set;
 
 /** Syncs a Git source and follows one push, whatever becomes of other teams' commits. */
 record PushWait(ConnectionOptions connection, ChangeWait waiter) {
   static final String NEWEST = "newest";
 
-  private static final Set<String> IN_REQUEST = Set.of("in-review", "rolling-out", "halted");
-  private static final Set<String> UNDER_WAY = Set.of("in-review", "rolling-out");
+  /** Where a push is, as the source describes it. */
+  private sealed interface Push {
+    /** The source has yet to publish the push, or to open a request for it. */
+    record Syncing() implements Push {}
+
+    /** A change request has the push. Its id is 0 if the source does not name it. */
+    record InRequest(long id, boolean isHalted) implements Push {}
+
+    /** The push is published, or waiting would not help. */
+    record Ended() implements Push {}
+
+    static Push of(JsonNode source) {
+      long request = source.path("request").asLong();
+      return switch (source.path("state").asText()) {
+        case "syncing" -> new Syncing();
+        case "in-review", "rolling-out" -> new InRequest(request, false);
+        case "halted" -> new InRequest(request, true);
+        default -> new Ended();
+      };
+    }
+  }
+
+  /** The latest request that was followed, and whether the caller may not read it. */
+  private record Followed(long id, boolean isHidden) {}
 
   /**
    * Waits until the push is published or stops, and returns the source as it then describes it.
@@ -20,33 +41,38 @@ record PushWait(ConnectionOptions connection, ChangeWait waiter) {
    * @param source the response to the sync, which names the commit once it has found it
    */
   JsonNode follow(JsonNode source, String commit) {
-    JsonNode current = source;
-    String followed = commit;
-    long awaited = 0;
-    boolean isHidden = false;
+    var followed = new Followed(0, false);
     while (true) {
-      followed = current.path("followed").asText(followed);
-      String state = current.path("state").asText();
-      long request = current.path("request").asLong();
-      if (IN_REQUEST.contains(state) && request != 0 && request != awaited) {
-        // A later commit may replace the request, and then has this one in its own.
-        isHidden = !tryFollow(request);
-        awaited = request;
-      } else if (state.equals("syncing") || (isHidden && UNDER_WAY.contains(state))) {
-        current.path("changes").findValuesAsText("reason").stream()
-            .findFirst()
-            .ifPresent(waiter::note);
-        if (!waiter.pause()) {
-          return current;
-        }
-      } else {
-        return current;
+      Followed previous = followed;
+      boolean goesOn =
+          switch (Push.of(source)) {
+            // A later commit may replace the request, and then has this one in its own.
+            case Push.InRequest(long id, _) when id != 0 && id != previous.id -> {
+              followed = new Followed(id, !tryFollow(id));
+              yield true;
+            }
+            case Push.InRequest(_, boolean isHalted) ->
+                previous.isHidden && !isHalted && pause(source);
+            case Push.Syncing() -> pause(source);
+            case Push.Ended() -> false;
+          };
+      if (!goesOn) {
+        return source;
       }
-      String id = followed;
-      current =
-          ApiClient.json(
-              waiter.read(() -> connection.request("GET", "source").param("commit", id)));
+      commit = source.path("followed").asText(commit);
+      source = read(commit);
     }
+  }
+
+  /** Shows why the push waits, and pauses. Returns false at the timeout. */
+  private boolean pause(JsonNode source) {
+    source.path("changes").findValuesAsText("reason").stream().findFirst().ifPresent(waiter::note);
+    return waiter.pause();
+  }
+
+  private JsonNode read(String commit) {
+    return ApiClient.json(
+        waiter.read(() -> connection.request("GET", "source").param("commit", commit)));
   }
 
   /**
