@@ -1,5 +1,6 @@
 package dev.muster.boot;
 
+import dev.muster.concurrent.Blocking;
 import dev.muster.config.secret.KeyRing;
 import dev.muster.config.secret.MasterKeyCheck;
 import dev.muster.service.cluster.Digests;
@@ -35,8 +36,7 @@ class ClusterNodesProducer {
             new ClusterNodes.ProcessInfo(
                 version, ManagementFactory.getRuntimeMXBean().getStartTime()),
             () ->
-                digests
-                    .newest()
+                Blocking.start(digests::newest)
                     .thenApply(
                         digest -> new NodeReport.Digest(digest.state().applied(), digest.sha256())),
             () -> keyCheck.findUnusableKeys(store.local()),

@@ -90,6 +90,11 @@ public final class ServiceOperation {
         : result;
   }
 
+  /** Like {@link #run}, for work that waits for its steps on a virtual thread. */
+  public <T> Uni<Versioned<T>> runBlocking(Supplier<Versioned<T>> work) {
+    return run(() -> Workers.blocking(work));
+  }
+
   /** Like {@link #run}, for work that returns a future whose result must be converted. */
   public <R, T> Uni<Versioned<T>> submit(
       Supplier<CompletionStage<R>> work, Function<R, Versioned<T>> convert) {

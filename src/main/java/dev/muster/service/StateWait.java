@@ -1,36 +1,34 @@
 package dev.muster.service;
 
+import static dev.muster.concurrent.Blocking.await;
+import static java.util.concurrent.TimeUnit.MILLISECONDS;
+
 import dev.muster.store.core.Path;
 import dev.muster.store.core.State;
 import dev.muster.store.replicated.ReplicatedStore;
 import dev.muster.store.watch.Scope;
-import io.smallrye.mutiny.Uni;
 import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;
 
 /** Lets a write wait for the result that a leader task records. */
 public final class StateWait {
   private StateWait() {}
 
-  /** Completes when a condition on a subtree holds on this node, or at the timeout. */
-  public static Uni<Void> until(
+  /** Blocks until a condition on a subtree holds on this node, or until the timeout. */
+  public static void until(
       ReplicatedStore store, Path subtree, Duration timeout, Predicate<State> condition) {
-    return until(store, subtree, condition)
-        .ifNoItem()
-        .after(timeout)
-        .recoverWithUni(Uni.createFrom().voidItem());
-  }
-
-  private static Uni<Void> until(ReplicatedStore store, Path subtree, Predicate<State> condition) {
+    var deadline =
+        new CompletableFuture<>().completeOnTimeout(timeout, timeout.toMillis(), MILLISECONDS);
     State state = store.local();
-    if (condition.test(state)) {
-      return Uni.createFrom().voidItem();
+    while (!condition.test(state) && !deadline.isDone()) {
+      var change = store.changes(Scope.SUBTREE, subtree, state.revision());
+      try {
+        await(CompletableFuture.anyOf(change, deadline));
+      } finally {
+        change.cancel(false);
+      }
+      state = store.local();
     }
-    var change = store.changes(Scope.SUBTREE, subtree, state.revision());
-    return Uni.createFrom()
-        .completionStage(change)
-        .onCancellation()
-        .invoke(() -> change.cancel(false))
-        .chain(() -> until(store, subtree, condition));
   }
 }

@@ -1,5 +1,6 @@
 package dev.muster.service;
 
+import dev.muster.concurrent.Blocking;
 import io.smallrye.mutiny.Uni;
 import io.smallrye.mutiny.infrastructure.Infrastructure;
 import io.vertx.core.Context;
@@ -22,6 +23,11 @@ public final class Workers {
   public static <T> Uni<T> offload(Supplier<T> work) {
     return resumeOnEventLoop(
         Uni.createFrom().item(work).runSubscriptionOn(Infrastructure.getDefaultWorkerPool()));
+  }
+
+  /** Runs work on a virtual thread; see {@link Blocking}. The result arrives on the event loop. */
+  public static <T> Uni<T> blocking(Supplier<T> work) {
+    return resumeOnEventLoop(Uni.createFrom().completionStage(() -> Blocking.start(work)));
   }
 
   /** Delivers the result on the current event loop, if the caller is on one. */

@@ -1,5 +1,7 @@
 package dev.muster.access.user;
 
+import static dev.muster.concurrent.Blocking.awaitUncancellably;
+
 import dev.muster.access.AccessLimits;
 import dev.muster.concurrent.Threads;
 import dev.muster.error.ErrorCode;
@@ -17,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Hashes and verifies passwords on a small thread pool, because each hash is expensive in time and
- * memory. Futures fail with {@link TooManySignInsException} if the pool's queue is full.
+ * memory. Both block, and throw {@link TooManySignInsException} if the pool's queue is full.
  */
 final class Passwords {
   /** Omits characters that are easily confused. */
@@ -56,22 +58,21 @@ final class Passwords {
       Threads.boundedPool(
           "muster-passwords", AccessLimits.CONCURRENT_HASHES_MAX, AccessLimits.QUEUED_HASHES_MAX);
 
-  private <T> CompletableFuture<T> run(Supplier<T> work) {
+  private <T> T run(Supplier<T> work) {
     try {
-      return CompletableFuture.supplyAsync(work, workers);
-    } catch (RejectedExecutionException full) {
-      return CompletableFuture.failedFuture(
-          new TooManySignInsException(
-              "This node is verifying too many passwords. Try again shortly.", 1_000));
+      return awaitUncancellably(CompletableFuture.supplyAsync(work, workers));
+    } catch (RejectedExecutionException _) {
+      throw new TooManySignInsException(
+          "This node is verifying too many passwords. Try again shortly.", 1_000);
     }
   }
 
-  CompletableFuture<String> hash(String password) {
+  String hash(String password) {
     return run(() -> PasswordHash.create(normalize(password), random));
   }
 
   /** Verifies a password. An unknown user has a null hash, and takes just as long. */
-  CompletableFuture<Boolean> matches(@Nullable String storedHash, String password) {
+  boolean matches(@Nullable String storedHash, String password) {
     // Normalizing a long text with many accents would take longer than hashing it.
     boolean validLength = password.length() <= 2 * AccessLimits.PASSWORD_CHARACTERS_MAX;
     String compared = validLength ? password : "";

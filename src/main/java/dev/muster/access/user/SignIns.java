@@ -1,5 +1,8 @@
 package dev.muster.access.user;
 
+import static dev.muster.concurrent.Blocking.await;
+import static dev.muster.concurrent.Blocking.awaitUncancellably;
+
 import dev.muster.access.AccessLimits;
 import dev.muster.access.AccessNodes;
 import dev.muster.access.identity.Identity;
@@ -28,7 +31,6 @@ import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 import org.pcollections.PSortedMap;
@@ -36,7 +38,8 @@ import org.pcollections.TreePMap;
 
 /**
  * Signs users in with a password, and authenticates the session secrets that they get in return.
- * Thread-safe and non-blocking. Futures fail with {@link MusterException} if a request is rejected.
+ * Thread-safe. A method that checks a password blocks. A rejected request fails with {@link
+ * MusterException}.
  */
 public final class SignIns {
   private static final String EXPIRES = "ends";
@@ -91,56 +94,43 @@ public final class SignIns {
   }
 
   /** Verifies the password and opens a session. Rehashes the password if its hash is outdated. */
-  public CompletableFuture<SignedIn> signIn(Attempt attempt) {
-    return verifyPassword(attempt)
-        .thenCompose(storedHash ->
-            PasswordHash.isOutdated(storedHash)
-                ? passwords
-                    .hash(attempt.password())
-                    .thenCompose(hash -> openSession(attempt, storedHash, new NewHash(hash, null)))
-                : openSession(attempt, storedHash, null));
+  public SignedIn signIn(Attempt attempt) {
+    String storedHash = verifyPassword(attempt);
+    NewHash rehashed =
+        PasswordHash.isOutdated(storedHash)
+            ? new NewHash(passwords.hash(attempt.password()), null)
+            : null;
+    return await(openSession(attempt, storedHash, rehashed));
   }
 
   /** Verifies the old password, stores the new one, and replaces all sessions with a new one. */
-  public CompletableFuture<SignedIn> changePassword(
-      Attempt attempt, String password, AuditedOperation event) {
+  public SignedIn changePassword(Attempt attempt, String password, AuditedOperation event) {
     Passwords.checkStrength(attempt.name(), password);
-    return verifyPassword(attempt)
-        .thenCompose(storedHash ->
-            passwords
-                .hash(password)
-                .thenCompose(hash -> openSession(attempt, storedHash, new NewHash(hash, event))));
+    String storedHash = verifyPassword(attempt);
+    return await(openSession(attempt, storedHash, new NewHash(passwords.hash(password), event)));
   }
 
   /**
    * Verifies the password and returns its stored hash. An unknown user gets the same error as a
-   * wrong password, after the same time.
+   * wrong password, after the same time. A wrong password counts even if the client disconnects.
    */
-  private CompletableFuture<String> verifyPassword(Attempt attempt) {
-    Runnable refund;
+  private String verifyPassword(Attempt attempt) {
+    Runnable refund = beginAttempt(attempt, Users.node(store.local(), attempt.name()));
     try {
-      refund = beginAttempt(attempt, Users.node(store.local(), attempt.name()));
-    } catch (TooManySignInsException throttled) {
-      return CompletableFuture.failedFuture(throttled);
+      Node user = Users.node(awaitUncancellably(store.linearizable()), attempt.name());
+      String storedHash =
+          user == null || user.attributes().containsKey(AccessNodes.DISABLED)
+              ? null
+              : user.attributes().get(Users.PASSWORD);
+      if (passwords.matches(storedHash, attempt.password()) && storedHash != null) {
+        refund.run();
+        return storedHash;
+      }
+    } catch (RuntimeException notChecked) {
+      refund.run();
+      throw notChecked;
     }
-    return store
-        .linearizable()
-        .thenCompose(state -> {
-          Node user = Users.node(state, attempt.name());
-          Optional<String> storedHash =
-              Optional.ofNullable(user)
-                  .filter(node -> !node.attributes().containsKey(AccessNodes.DISABLED))
-                  .map(node -> node.attributes().get(Users.PASSWORD));
-          return passwords
-              .matches(storedHash.orElse(null), attempt.password())
-              .thenApply(matches -> storedHash.filter(hash -> matches));
-        })
-        .whenComplete((verified, failure) -> {
-          if (failure != null || verified.isPresent()) {
-            refund.run();
-          }
-        })
-        .thenApply(verified -> verified.orElseThrow(SignIns::wrongPassword));
+    throw wrongPassword();
   }
 
   private static MusterException wrongPassword() {

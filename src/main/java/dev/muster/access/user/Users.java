@@ -1,5 +1,7 @@
 package dev.muster.access.user;
 
+import static dev.muster.concurrent.Blocking.await;
+
 import dev.muster.access.AccessLimits;
 import dev.muster.access.AccessNodes;
 import dev.muster.access.AccessWrites;
@@ -32,8 +34,8 @@ import org.pcollections.PSortedMap;
 import org.pcollections.TreePMap;
 
 /**
- * Creates, updates and deletes users. {@link SignIns} authenticates them. Thread-safe and
- * non-blocking. Futures fail with {@link MusterException} if a write is rejected.
+ * Creates, updates and deletes users. {@link SignIns} authenticates them. Thread-safe. A rejected
+ * write fails with {@link MusterException}.
  */
 public final class Users {
   /** The parent of all users. A user's children are its sign-in sessions. */
@@ -96,24 +98,18 @@ public final class Users {
 
   /**
    * Creates or updates a user. Role changes apply at once. Disabling the user or changing the
-   * password ends all the user's sessions.
+   * password ends all the user's sessions. Blocks.
    *
    * @param event builds the audit event, given whether the password changes
    */
-  public CompletableFuture<Written> put(
+  public Written put(
       Spec spec, Precondition precondition, Function<Boolean, AuditedOperation> event) {
-    return store
-        .linearizable()
-        .thenCompose(latest -> {
-          boolean generate = spec.generatePassword() || node(latest, spec.name()) == null;
-          String generated = generate && spec.password() == null ? passwords.generate() : null;
-          String password = generated == null ? spec.password() : generated;
-          return password == null
-              ? put(spec, precondition, null, null, event.apply(false))
-              : passwords
-                  .hash(password)
-                  .thenCompose(hash -> put(spec, precondition, hash, generated, event.apply(true)));
-        });
+    State latest = await(store.linearizable());
+    boolean generate = spec.generatePassword() || node(latest, spec.name()) == null;
+    String generated = generate && spec.password() == null ? passwords.generate() : null;
+    String password = generated == null ? spec.password() : generated;
+    String hash = password == null ? null : passwords.hash(password);
+    return await(put(spec, precondition, hash, generated, event.apply(hash != null)));
   }
 
   private CompletableFuture<Written> put(

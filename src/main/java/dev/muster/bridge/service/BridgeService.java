@@ -1,5 +1,8 @@
 package dev.muster.bridge.service;
 
+import static dev.muster.concurrent.Blocking.await;
+import static dev.muster.concurrent.Blocking.runOnWorker;
+
 import dev.muster.access.permission.Address;
 import dev.muster.access.permission.Verb;
 import dev.muster.bridge.engine.Bridge;
@@ -24,7 +27,6 @@ import dev.muster.service.NamespaceChecks;
 import dev.muster.service.ServiceOperation;
 import dev.muster.service.StateWait;
 import dev.muster.service.Versioned;
-import dev.muster.service.Workers;
 import dev.muster.service.cluster.ClusterService;
 import dev.muster.service.namespace.NamespaceBridges;
 import dev.muster.service.watch.BlockingQueries;
@@ -32,7 +34,6 @@ import dev.muster.service.watch.ReadOptions;
 import dev.muster.store.core.State;
 import dev.muster.store.namespace.NamespaceNodes;
 import dev.muster.store.replicated.ReplicatedStore;
-import io.smallrye.mutiny.Multi;
 import io.smallrye.mutiny.Uni;
 import jakarta.inject.Singleton;
 import java.time.Duration;
@@ -95,11 +96,7 @@ public class BridgeService implements NamespaceBridges {
   }
 
   public Uni<Versioned<BridgeView>> get(Call call, BridgeKey key, ReadOptions options) {
-    return read(
-        call,
-        key.namespace(),
-        options,
-        state -> BridgeView.of(call, state, key.require(state), lag));
+    return read(call, key.namespace(), options, state -> view(call, state, key));
   }
 
   /**
@@ -120,19 +117,19 @@ public class BridgeService implements NamespaceBridges {
             call.require(Verb.ADMIN, FailoverService.ACCESS);
           }
         };
-    return operation.run(() ->
-        Workers.offload(() -> validateAndAudit(call, key, settings, credential))
-            .chain(valid ->
-                Uni.createFrom()
-                    .completionStage(roles.putBridge(key, valid, credential, authorizeChange)))
-            .call(written -> awaitPass(key, written.revision()))
-            .chain(written ->
-                queries
-                    .read(
-                        call,
-                        ReadOptions.LOCAL,
-                        state -> BridgeView.of(call, state, key.require(state), lag))
-                    .map(view -> view.createdIf(written.created()))));
+    return operation.runBlocking(() -> {
+      runOnWorker(() -> BridgeRules.check(settings, credential, outbound));
+      // Only now, because the rules reject a URL with a password, which must not be audited.
+      audit(call, Action.BRIDGE_PUT, key, auditDetails(settings));
+      var written = await(roles.putBridge(key, settings, credential, authorizeChange));
+      awaitPass(key, written.revision());
+      return await(queries.read(call, ReadOptions.LOCAL, state -> view(call, state, key)))
+          .createdIf(written.created());
+    });
+  }
+
+  private BridgeView view(Call call, State state, BridgeKey key) {
+    return BridgeView.of(call, state, key.require(state), lag);
   }
 
   /**
@@ -155,35 +152,18 @@ public class BridgeService implements NamespaceBridges {
         : settings;
   }
 
-  /**
-   * Validates the settings, and then adds them to the audit event. The order matters: validation
-   * rejects a URL with a password, which must not reach the audit log.
-   */
-  private BridgeSettings validateAndAudit(
-      Call call, BridgeKey key, BridgeSettings settings, @Nullable String credential) {
-    BridgeRules.check(settings, credential, outbound);
-    audit(
-        call,
-        Action.BRIDGE_PUT,
-        key,
-        Map.of(
-            "type",
-            settings.type().text(),
-            "url",
-            settings.url(),
-            "direction",
-            settings.direction().text(),
-            "config",
-            Boolean.toString(settings.config() != null),
-            "access",
-            Boolean.toString(settings.followsAccess()),
-            "secrets",
-            Boolean.toString(settings.kubernetes().secrets())));
-    return settings;
+  private static Map<String, String> auditDetails(BridgeSettings settings) {
+    return Map.of(
+        "type", settings.type().text(),
+        "url", settings.url(),
+        "direction", settings.direction().text(),
+        "config", Boolean.toString(settings.config() != null),
+        "access", Boolean.toString(settings.followsAccess()),
+        "secrets", Boolean.toString(settings.kubernetes().secrets()));
   }
 
-  private Uni<Void> awaitPass(BridgeKey key, long revision) {
-    return StateWait.until(
+  private void awaitPass(BridgeKey key, long revision) {
+    StateWait.until(
         store,
         key.path(),
         WAIT,
@@ -220,44 +200,32 @@ public class BridgeService implements NamespaceBridges {
   public Uni<Versioned<Deleted>> delete(Call call, BridgeKey key, boolean force) {
     audit(call, Action.BRIDGE_DELETE, key, Map.of("force", Boolean.toString(force)));
     return administer(call, Action.BRIDGE_DELETE, key)
-        .run(() ->
-            startDeletion(key, force)
-                .call(() -> StateWait.until(store, key.path(), WAIT, s -> isSettled(s, key)))
-                .map(deletion -> result(store.local(), key, deletion)));
+        .runBlocking(() -> {
+          Deletion deletion = await(writer.delete(key, force));
+          StateWait.until(store, key.path(), WAIT, state -> isSettled(state, key));
+          return result(store.local(), key, deletion);
+        });
   }
 
   @Override
-  public Uni<Void> deleteAll(String namespace) {
+  public void deleteAll(String namespace) {
     List<BridgeKey> keys =
         Bridge.list(store.local(), namespace).stream()
             .map(bridge -> new BridgeKey(namespace, bridge.name()))
             .toList();
-    return Multi.createFrom()
-        .iterable(keys)
-        .call(key -> startDeletion(key, false))
-        .onItem()
-        .ignoreAsUni()
-        .call(() ->
-            StateWait.until(
-                store,
-                NamespaceNodes.bridges(namespace),
-                WAIT,
-                state -> keys.stream().allMatch(key -> isSettled(state, key))))
-        .invoke(() -> requireNone(store.local(), namespace));
-  }
-
-  private static void requireNone(State state, String namespace) {
-    List<String> names = Bridge.list(state, namespace).stream().map(Bridge::name).toList();
+    keys.forEach(key -> await(writer.delete(key, false)));
+    StateWait.until(
+        store,
+        NamespaceNodes.bridges(namespace),
+        WAIT,
+        state -> keys.stream().allMatch(key -> isSettled(state, key)));
+    List<String> names = Bridge.list(store.local(), namespace).stream().map(Bridge::name).toList();
     if (!names.isEmpty()) {
       throw new MusterException(
           ErrorCode.NAMESPACE_HAS_BRIDGES,
           "Namespace '%s' still exists, because the deleted bridges %s have not removed all their copies yet. Retry, or delete them with ?force=true to leave the copies."
               .formatted(namespace, names));
     }
-  }
-
-  private Uni<Deletion> startDeletion(BridgeKey key, boolean force) {
-    return Uni.createFrom().completionStage(() -> writer.delete(key, force));
   }
 
   /**

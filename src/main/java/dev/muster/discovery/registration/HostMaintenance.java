@@ -1,6 +1,8 @@
 package dev.muster.discovery.registration;
 
+import static dev.muster.concurrent.Blocking.awaitUncancellably;
 import static dev.muster.discovery.DiscoveryLimits.MAINTENANCE_BYTES_MAX;
+import static java.util.concurrent.CompletableFuture.supplyAsync;
 
 import dev.muster.discovery.InvalidInstanceException;
 import dev.muster.discovery.catalog.Failover;
@@ -24,6 +26,7 @@ import dev.muster.store.core.Limits;
 import dev.muster.store.core.Node;
 import dev.muster.store.core.NodeLifetime;
 import dev.muster.store.core.Path;
+import dev.muster.store.core.Reply;
 import dev.muster.store.core.State;
 import dev.muster.store.replicated.RejectedException;
 import dev.muster.store.replicated.ReplicatedStore;
@@ -35,6 +38,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import java.util.stream.Gatherers;
 import org.jspecify.annotations.Nullable;
 import org.pcollections.TreePMap;
 
@@ -43,7 +47,8 @@ import org.pcollections.TreePMap;
  * traffic, in all namespaces.
  *
  * <p>The host's record is written first, and then each instance is updated. A registration in
- * between reads the record itself. Futures fail like those of {@link ReplicatedStore}.
+ * between reads the record itself. Both writes block, go on if their caller is cancelled, and fail
+ * like those of {@link ReplicatedStore}.
  */
 public final class HostMaintenance {
   /** Has a child for each host in maintenance, whose data is the reason. */
@@ -123,7 +128,7 @@ public final class HostMaintenance {
    *
    * @throws InvalidInstanceException if the address or the reason is invalid
    */
-  public CompletableFuture<Updated> begin(String address, String reason) {
+  public Updated begin(String address, String reason) {
     Path path = path(address);
     TextRules.checkPrintable("reason", reason);
     Limits.requireBetween(
@@ -132,27 +137,23 @@ public final class HostMaintenance {
         List.of(
             new Change.Ensure(ALL, NodeLifetime.persistent()),
             new Change.Put(path, Bytes.utf8(reason), TreePMap.empty()));
-    return store
-        .submit(new Command.Transact(List.of(), changes))
-        .thenCompose(reply -> {
-          Guard guard = new Guard.Modified(path, RejectedException.requireDone(reply).revision());
-          return updateInstances(path.name(), reason, guard);
-        });
+    Reply reply = awaitUncancellably(store.submit(new Command.Transact(List.of(), changes)));
+    Guard guard = new Guard.Modified(path, RejectedException.requireDone(reply).revision());
+    return updateInstances(path.name(), reason, guard);
   }
 
   /** Ends a maintenance. Repeating it updates any instances that an interrupted call missed. */
-  public CompletableFuture<Updated> end(String address) {
+  public Updated end(String address) {
     Path path = path(address);
-    return RetryLoop.commit(
-            store, DiscoveryErrors.CONFLICTS, List.of(), List.of(new Change.Delete(path)))
-        .thenCompose(deletion ->
-            updateInstances(path.name(), null, new Guard.Absent(path))
-                .thenApply(result -> {
-                  if (deletion.isRetry() && result.instances() == 0) {
-                    throw DiscoveryErrors.unknownHost(address);
-                  }
-                  return result;
-                }));
+    List<Change> deletion = List.of(new Change.Delete(path));
+    boolean wasMissing =
+        awaitUncancellably(RetryLoop.commit(store, DiscoveryErrors.CONFLICTS, List.of(), deletion))
+            .isRetry();
+    Updated result = updateInstances(path.name(), null, new Guard.Absent(path));
+    if (wasMissing && result.instances() == 0) {
+      throw DiscoveryErrors.unknownHost(address);
+    }
+    return result;
   }
 
   /**
@@ -161,32 +162,27 @@ public final class HostMaintenance {
    * @param reason the reason, or null to end the maintenance of the instances that are in one
    * @param guard fails once another call has begun or ended the maintenance
    */
-  private CompletableFuture<Updated> updateInstances(
-      String host, @Nullable String reason, Guard guard) {
-    return CompletableFuture.supplyAsync(
-            () -> findInstances(host, reason == null, store.local()), workers)
-        .thenCompose(found ->
-            updateInstances(found, 0, reason, guard)
-                .thenApply(all -> new Updated(host, found.size(), store.local().revision())));
+  private Updated updateInstances(String host, @Nullable String reason, Guard guard) {
+    List<HostedInstance> found =
+        awaitUncancellably(
+            supplyAsync(() -> findInstances(host, reason == null, store.local()), workers));
+    for (var batch : found.stream().gather(Gatherers.windowFixed(BATCH_INSTANCES_MAX)).toList()) {
+      awaitUncancellably(
+          CompletableFuture.allOf(
+              batch.stream()
+                  .map(each -> update(each, reason == null ? each.otherReason : reason, guard))
+                  .toArray(CompletableFuture[]::new)));
+    }
+    return new Updated(host, found.size(), store.local().revision());
   }
 
-  private CompletableFuture<Void> updateInstances(
-      List<HostedInstance> found, int from, @Nullable String reason, Guard guard) {
-    if (from >= found.size()) {
-      return CompletableFuture.completedFuture(null);
-    }
-    int to = Math.min(found.size(), from + BATCH_INSTANCES_MAX);
-    return CompletableFuture.allOf(
-            found.subList(from, to).stream()
-                .map(instance ->
-                    statusWriter.update(
-                        instance.key,
-                        instance.createdRevision,
-                        List.of(guard),
-                        status ->
-                            status.withMaintenance(reason == null ? instance.otherReason : reason)))
-                .toArray(CompletableFuture[]::new))
-        .thenComposeAsync(done -> updateInstances(found, to, reason, guard), workers);
+  private CompletableFuture<?> update(
+      HostedInstance instance, @Nullable String reason, Guard guard) {
+    return statusWriter.update(
+        instance.key,
+        instance.createdRevision,
+        List.of(guard),
+        status -> status.withMaintenance(reason));
   }
 
   /** An affected instance, with the maintenance reason of its other (agent or advertised) host. */

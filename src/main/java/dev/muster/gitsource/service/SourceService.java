@@ -1,7 +1,10 @@
 package dev.muster.gitsource.service;
 
+import static dev.muster.concurrent.Blocking.await;
+
 import dev.muster.access.permission.Address;
 import dev.muster.access.permission.Verb;
+import dev.muster.concurrent.Blocking;
 import dev.muster.concurrent.Threads;
 import dev.muster.config.change.source.PendingChange;
 import dev.muster.config.harm.Harm;
@@ -42,11 +45,13 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -104,27 +109,19 @@ public class SourceService {
     if (createsNamespaces(namespace, settings)) {
       operation.requiring(Verb.ADMIN, Addresses.NAMESPACES);
     }
-    return operation.run(() ->
-        admit(namespace, settings, update, call.allowedHarms())
-            .chain(allowance ->
-                Uni.createFrom()
-                    .completionStage(sources.put(namespace, settings, update, allowance)))
-            .invoke(() -> audit(call, Action.SOURCE_PUT, namespace, settings))
-            .flatMap(written ->
-                current(call, namespace).map(view -> view.createdIf(written.created()))));
-  }
-
-  private Uni<Allowance> admit(
-      String namespace,
-      SourceSettings settings,
-      SourceWriter.CredentialUpdate update,
-      Set<Harm> allowed) {
-    return Workers.resumeOnEventLoop(Uni.createFrom().completionStage(store::linearizable))
-        .chain(state ->
-            SourceDryRun.needsAdmission(state, namespace, settings, allowed)
-                ? inDryRun(
-                    namespace, latest -> dryRun.admit(latest, namespace, settings, update, allowed))
-                : Uni.createFrom().item(Allowance.NONE));
+    return operation.runBlocking(() -> {
+      Set<Harm> allowed = call.allowedHarms();
+      State state = await(store.linearizable());
+      Allowance allowance =
+          SourceDryRun.needsAdmission(state, namespace, settings, allowed)
+              ? inDryRun(
+                  state, namespace, () -> dryRun.admit(state, namespace, settings, update, allowed))
+              : Allowance.NONE;
+      var written = await(sources.put(namespace, settings, update, allowance));
+      audit(call, Action.SOURCE_PUT, namespace, settings);
+      return readLocal(call, latest -> view(call, latest, namespace, null))
+          .createdIf(written.created());
+    });
   }
 
   /** Returns whether settings allow label namespaces that the stored ones do not. */
@@ -139,32 +136,28 @@ public class SourceService {
   /** Returns what the first sync with these settings would do, without storing them. */
   public Uni<Versioned<SourcePreview>> preview(
       Call call, String namespace, SourceSettings settings, SourceWriter.CredentialUpdate update) {
-    Function<State, Versioned<SourcePreview>> plan =
-        state ->
-            Versioned.at(
-                    state.revision(),
-                    dryRun.run(state, namespace, settings, update, call.allowedHarms()))
-                .largeIf(true);
     return connect(call, Action.SOURCE_PREVIEW, namespace)
-        .run(() ->
-            inDryRun(namespace, plan)
-                .invoke(() -> audit(call, Action.SOURCE_PREVIEW, namespace, settings)));
+        .runBlocking(() -> {
+          Set<Harm> allowed = call.allowedHarms();
+          State state = await(store.linearizable());
+          SourcePreview preview =
+              inDryRun(
+                  state, namespace, () -> dryRun.run(state, namespace, settings, update, allowed));
+          audit(call, Action.SOURCE_PREVIEW, namespace, settings);
+          return Versioned.at(state.revision(), preview).largeIf(true);
+        });
   }
 
-  /** Runs work that fetches a repository, with the latest state. */
-  private <T> Uni<T> inDryRun(String namespace, Function<State, T> work) {
-    Function<State, T> checked =
-        state -> {
-          NamespaceChecks.requireExists(state, namespace);
-          return work.apply(state);
-        };
-    return Workers.resumeOnEventLoop(
-            Uni.createFrom().completionStage(store.linearizable().thenApplyAsync(checked, dryRuns)))
-        .onFailure(RejectedExecutionException.class)
-        .transform(full ->
-            new MusterException(
-                ErrorCode.TOO_MANY_TRANSFERS,
-                "This node is busy with other dry runs. Retry in a moment."));
+  /** Runs work that fetches a repository. Fails if the namespace is missing or the pool is full. */
+  private <T> T inDryRun(State state, String namespace, Supplier<T> work) {
+    NamespaceChecks.requireExists(state, namespace);
+    try {
+      return await(CompletableFuture.supplyAsync(work, dryRuns));
+    } catch (RejectedExecutionException _) {
+      throw new MusterException(
+          ErrorCode.TOO_MANY_TRANSFERS,
+          "This node is busy with other dry runs. Retry in a moment.");
+    }
   }
 
   /**
@@ -205,27 +198,29 @@ public class SourceService {
         reapply
             ? call.perform(Action.SOURCE_SYNC, configs(namespace))
             : call.perform(Action.SOURCE_SYNC).requiringWithin(Verb.PUBLISH, configs(namespace));
-    return operation.run(() ->
-        (call.allowedHarms().isEmpty()
-                ? trigger(namespace, reapply)
-                : triggerAllowing(call, namespace, reapply, commit))
-            .call(revision -> awaitSync(namespace, revision))
-            .chain(() -> syncResult(call, namespace, commit)));
+    return operation.runBlocking(() -> {
+      long trigger =
+          call.allowedHarms().isEmpty()
+              ? await(sources.trigger(namespace, reapply))
+              : triggerAllowing(call, namespace, reapply, commit);
+      awaitSync(namespace, trigger);
+      Versioned<GitSource> view =
+          readLocal(call, state -> syncResult(call, state, namespace, commit));
+      return view.acceptedIf(!view.get().state().equals(Phase.SYNCED.text()));
+    });
   }
 
   /**
    * A pipeline names a commit that it has just pushed, which a first sync has to find and refuse.
    */
-  private Uni<Long> triggerAllowing(
+  private long triggerAllowing(
       Call call, String namespace, boolean reapply, @Nullable String commit) {
-    Uni<Void> found =
-        commit == null || commit.equals(SourceProgress.NEWEST)
-            ? Uni.createFrom().voidItem()
-            : trigger(namespace, false).chain(revision -> awaitSync(namespace, revision));
+    if (commit != null && !commit.equals(SourceProgress.NEWEST)) {
+      syncNow(namespace);
+    }
     BiFunction<State, Source, Allowance> allow =
         (state, source) -> allowance(call, SourceProgress.of(state, source), commit);
-    return found.chain(
-        () -> Uni.createFrom().completionStage(sources.trigger(namespace, reapply, allow)));
+    return await(sources.trigger(namespace, reapply, allow));
   }
 
   /**
@@ -256,19 +251,12 @@ public class SourceService {
             .flatMap(harm -> harm.items().stream()));
   }
 
-  private Uni<Versioned<GitSource>> syncResult(
-      Call call, String namespace, @Nullable String commit) {
-    return queries
-        .readOnWorker(
-            call,
-            ReadOptions.LOCAL,
-            state -> {
-              var whole = SourceProgress.of(state, Source.require(state, namespace));
-              (commit == null ? whole : whole.ofPush(commit))
-                  .requireNoFailure(disclosure(call, state, namespace));
-              return view(call, state, namespace, commit);
-            })
-        .map(view -> view.acceptedIf(!view.get().state().equals(Phase.SYNCED.text())));
+  private static GitSource syncResult(
+      Call call, State state, String namespace, @Nullable String commit) {
+    var whole = SourceProgress.of(state, Source.require(state, namespace));
+    (commit == null ? whole : whole.ofPush(commit))
+        .requireNoFailure(disclosure(call, state, namespace));
+    return view(call, state, namespace, commit);
   }
 
   /** Triggers a sync without waiting for it. If the source has a secret, it must be signed. */
@@ -277,7 +265,7 @@ public class SourceService {
     return notification(call, namespace, signature)
         .run(() ->
             verify(namespace, signature, body)
-                .chain(() -> trigger(namespace, false))
+                .chain(() -> Uni.createFrom().completionStage(sources.trigger(namespace, false)))
                 .map(at -> Versioned.at(at, new SyncTriggered(namespace, at)).acceptedIf(true)));
   }
 
@@ -291,7 +279,7 @@ public class SourceService {
     return notification(call, namespace, signature)
         .run(() ->
             (signature.isPresent() ? verify(namespace, signature, body) : body.read(ignored -> {}))
-                .chain(() -> syncRepository(namespace)));
+                .chain(() -> Workers.blocking(() -> syncRepository(namespace))));
   }
 
   /** Returns the commit that this node serves for a namespace, or null if it has no source. */
@@ -307,30 +295,20 @@ public class SourceService {
         && Source.find(state, namespace) == null;
   }
 
-  private Uni<Versioned<Boolean>> syncRepository(String namespace) {
-    return trigger(namespace, false)
-        .flatMap(revision -> {
-          List<Source> all = Source.list(store.local());
-          String url = Source.require(store.local(), namespace).settings().url();
-          List<Uni<Void>> syncs =
-              all.stream()
-                  .filter(source ->
-                      source.namespace().equals(namespace) || source.definition().owner().isEmpty())
-                  .filter(source ->
-                      source.settings().allRepositories().stream()
-                          .anyMatch(at -> at.url().equals(url)))
-                  .map(Source::namespace)
-                  .map(name ->
-                      name.equals(namespace)
-                          ? awaitSync(name, revision)
-                          : trigger(name, false).flatMap(at -> awaitSync(name, at)))
-                  .toList();
-          return Uni.combine()
-              .all()
-              .unis(syncs)
-              .discardItems()
-              .replaceWith(Versioned.at(revision, true));
-        });
+  private Versioned<Boolean> syncRepository(String namespace) {
+    long trigger = await(sources.trigger(namespace, false));
+    String url = Source.require(store.local(), namespace).settings().url();
+    List<CompletableFuture<Long>> others =
+        Source.list(store.local()).stream()
+            .filter(source ->
+                !source.namespace().equals(namespace) && source.definition().owner().isEmpty())
+            .filter(source ->
+                source.settings().allRepositories().stream().anyMatch(at -> at.url().equals(url)))
+            .map(source -> Blocking.start(() -> syncNow(source.namespace())))
+            .toList();
+    awaitSync(namespace, trigger);
+    others.forEach(Blocking::await);
+    return Versioned.at(trigger, true);
   }
 
   private static ServiceOperation administer(Call call, Action action, String namespace) {
@@ -369,13 +347,16 @@ public class SourceService {
         .replaceWithVoid();
   }
 
-  private Uni<Long> trigger(String namespace, boolean reapply) {
-    return Uni.createFrom().completionStage(() -> sources.trigger(namespace, reapply));
+  /** Triggers a sync, waits for it, and returns the trigger's revision. */
+  private long syncNow(String namespace) {
+    long trigger = await(sources.trigger(namespace, false));
+    awaitSync(namespace, trigger);
+    return trigger;
   }
 
   /** Waits for the sync of a source, and for those of its labels that it has triggered. */
-  private Uni<Void> awaitSync(String namespace, long trigger) {
-    return StateWait.until(
+  private void awaitSync(String namespace, long trigger) {
+    StateWait.until(
         store,
         NamespaceNodes.SOURCES,
         Duration.ofSeconds(SYNC_WAIT_SECONDS),
@@ -390,9 +371,8 @@ public class SourceService {
         });
   }
 
-  private Uni<Versioned<GitSource>> current(Call call, String namespace) {
-    return queries.readOnWorker(
-        call, ReadOptions.LOCAL, state -> view(call, state, namespace, null));
+  private Versioned<GitSource> readLocal(Call call, Function<State, GitSource> reader) {
+    return await(queries.readOnWorker(call, ReadOptions.LOCAL, reader));
   }
 
   private static GitSource view(Call call, State state, String namespace, @Nullable String commit) {

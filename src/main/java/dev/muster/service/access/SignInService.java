@@ -10,6 +10,7 @@ import dev.muster.service.Action;
 import dev.muster.service.Call;
 import dev.muster.service.Caller;
 import dev.muster.service.Versioned;
+import dev.muster.service.Workers;
 import dev.muster.service.access.AccessService.CallerInfo;
 import io.smallrye.mutiny.Uni;
 import jakarta.inject.Singleton;
@@ -58,15 +59,14 @@ public class SignInService {
   public Uni<Versioned<SignedIn>> withPassword(
       Call call, String name, String password, @Nullable String device) {
     return call.perform(Action.SIGN_IN)
-        .submit(
-            () -> {
-              // An unknown name is not audited: it may be a password typed into the wrong field.
-              if (signIns.userExists(name)) {
-                call.recordAuditDetails(Action.SIGN_IN, "access/session", Map.of("user", name));
-              }
-              return signIns.signIn(attempt(call, name, password, device));
-            },
-            result -> signedIn(call, result));
+        .run(() -> {
+          // An unknown name is not audited: it may be a password typed into the wrong field.
+          if (signIns.userExists(name)) {
+            call.recordAuditDetails(Action.SIGN_IN, "access/session", Map.of("user", name));
+          }
+          return Workers.blocking(
+              () -> signedIn(call, signIns.signIn(attempt(call, name, password, device))));
+        });
   }
 
   /**
@@ -94,22 +94,17 @@ public class SignInService {
       Call call, String oldPassword, String newPassword, @Nullable String device) {
     Identity identity = call.caller().identity();
     return call.perform(Action.USER_PASSWORD)
-        .submit(
-            () -> {
-              if (identity.kind() != Identity.Kind.USER) {
-                throw new MusterException(
-                    ErrorCode.NO_PASSWORD,
-                    "You must be signed in with a username and password to change your password.");
-              }
-              AuditedOperation event =
-                  call.recordAuditDetails(
-                      Action.USER_PASSWORD,
-                      UserService.AUDIT_SUBJECT_PREFIX + identity.name(),
-                      Map.of());
-              return signIns.changePassword(
-                  attempt(call, identity.name(), oldPassword, device), newPassword, event);
-            },
-            result -> signedIn(call, result));
+        .runBlocking(() -> {
+          if (identity.kind() != Identity.Kind.USER) {
+            throw new MusterException(
+                ErrorCode.NO_PASSWORD,
+                "You must be signed in with a username and password to change your password.");
+          }
+          String subject = UserService.AUDIT_SUBJECT_PREFIX + identity.name();
+          AuditedOperation event = call.recordAuditDetails(Action.USER_PASSWORD, subject, Map.of());
+          SignIns.Attempt attempt = attempt(call, identity.name(), oldPassword, device);
+          return signedIn(call, signIns.changePassword(attempt, newPassword, event));
+        });
   }
 
   /** Ends the session with this secret, if there is one. */

@@ -61,15 +61,15 @@ public class UserService {
 
   public Uni<Versioned<WrittenUser>> put(Call call, Users.Spec spec, Precondition precondition) {
     return call.perform(Action.USER_PUT, ACCESS)
-        .submit(
-            () -> users.put(spec, precondition, newPassword -> auditEvent(call, spec, newPassword)),
-            written -> {
-              call.markSecretRevealed();
-              var user = new WrittenUser(spec.name(), written.password(), written.revision());
-              return Versioned.at(user.revision(), user)
-                  .withVersion(user.revision())
-                  .createdIf(written.created());
-            });
+        .runBlocking(() -> {
+          Users.Written written =
+              users.put(spec, precondition, newPassword -> auditEvent(call, spec, newPassword));
+          call.markSecretRevealed();
+          var user = new WrittenUser(spec.name(), written.password(), written.revision());
+          return Versioned.at(user.revision(), user)
+              .withVersion(user.revision())
+              .createdIf(written.created());
+        });
   }
 
   public Uni<Versioned<Deleted>> delete(Call call, String name, Precondition precondition) {

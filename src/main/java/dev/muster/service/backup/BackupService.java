@@ -1,12 +1,14 @@
 package dev.muster.service.backup;
 
+import static dev.muster.concurrent.Blocking.await;
+import static dev.muster.concurrent.Blocking.runOnWorker;
+
 import dev.muster.access.permission.Address;
 import dev.muster.backup.Backup;
 import dev.muster.config.secret.Encryptor;
 import dev.muster.service.Action;
 import dev.muster.service.Call;
 import dev.muster.service.Versioned;
-import dev.muster.service.Workers;
 import dev.muster.service.watch.BlockingQueries;
 import dev.muster.service.watch.ReadOptions;
 import dev.muster.store.replicated.ClusterClock;
@@ -33,14 +35,12 @@ public class BackupService {
    */
   public Uni<Versioned<Backup>> take(Call call, ReadOptions options) {
     return call.perform(Action.BACKUP_SAVE, Address.ALL)
-        .run(() ->
-            queries
-                .state(call, options)
-                .chain(() -> Workers.offload(encryptor::catchUp))
-                .chain(() ->
-                    queries.read(
-                        call,
-                        options,
-                        state -> Backup.of(state, Instant.ofEpochMilli(clock.millis())))));
+        .runBlocking(() -> {
+          await(queries.state(call, options));
+          runOnWorker(encryptor::catchUp);
+          return await(
+              queries.read(
+                  call, options, state -> Backup.of(state, Instant.ofEpochMilli(clock.millis()))));
+        });
   }
 }

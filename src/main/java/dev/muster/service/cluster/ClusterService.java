@@ -1,5 +1,7 @@
 package dev.muster.service.cluster;
 
+import static dev.muster.concurrent.Blocking.await;
+
 import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.muster.access.permission.Address;
 import dev.muster.service.Action;
@@ -144,11 +146,10 @@ public class ClusterService {
 
   public Uni<Versioned<ClusterDigest>> digest(Call call, ReadOptions options) {
     return call.perform(Action.READ, CLUSTER)
-        .run(() ->
-            queries
-                .state(call, options)
-                .chain(() -> Uni.createFrom().completionStage(digests::newest))
-                .map(this::describe));
+        .runBlocking(() -> {
+          await(queries.state(call, options));
+          return describe(digests.newest());
+        });
   }
 
   public Uni<Versioned<ClusterNodeList>> nodes(Call call, boolean withDigest) {

@@ -1,13 +1,14 @@
 package dev.muster.service.cluster;
 
+import static dev.muster.concurrent.Blocking.awaitUncancellably;
+import static java.util.concurrent.CompletableFuture.supplyAsync;
+
 import dev.muster.store.codec.SnapshotCodec;
 import dev.muster.store.core.State;
 import dev.muster.store.replicated.ReplicatedStore;
 import io.smallrye.mutiny.infrastructure.Infrastructure;
 import jakarta.inject.Singleton;
 import java.util.HexFormat;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -17,10 +18,7 @@ import org.jspecify.annotations.Nullable;
 @Singleton
 public class Digests {
   private final ReplicatedStore store;
-  private final Executor executor = Infrastructure.getDefaultWorkerPool();
   private @Nullable Digest newest;
-  private @Nullable CompletableFuture<Digest> next;
-  private CompletableFuture<?> running = CompletableFuture.completedFuture(null);
 
   Digests(ReplicatedStore store) {
     this.store = store;
@@ -29,35 +27,20 @@ public class Digests {
   /** A state and the hexadecimal SHA-256 of its snapshot encoding. */
   public record Digest(State state, String sha256) {}
 
-  /** Returns the digest of the current state or a later one. */
-  public synchronized CompletableFuture<Digest> newest() {
-    Digest cached = newest;
-    if (cached != null && cached.state() == store.local()) {
-      return CompletableFuture.completedFuture(cached);
-    }
-    CompletableFuture<Digest> waiting = next;
-    if (waiting == null) {
-      waiting = running.handle((done, error) -> done).thenApplyAsync(before -> compute(), executor);
-      next = waiting;
-      running = waiting;
-    }
-    return waiting.copy(); // Cancellation must not affect other callers.
-  }
-
-  private Digest compute() {
-    State state;
+  /** Returns the digest of the current state or a later one. Blocks. */
+  public Digest newest() {
+    long appliedMin = store.local().applied();
     synchronized (this) {
-      next = null; // Later callers may need a newer state.
-      state = store.local();
-      Digest cached = newest;
-      if (cached != null && cached.state() == state) {
-        return cached;
+      if (newest == null || newest.state().applied() < appliedMin) {
+        State state = store.local();
+        // Other callers wait for this result, and must not start a second computation.
+        byte[] sha256 =
+            awaitUncancellably(
+                supplyAsync(
+                    () -> SnapshotCodec.digest(state), Infrastructure.getDefaultWorkerPool()));
+        newest = new Digest(state, HexFormat.of().formatHex(sha256));
       }
+      return newest;
     }
-    Digest digest = new Digest(state, HexFormat.of().formatHex(SnapshotCodec.digest(state)));
-    synchronized (this) {
-      newest = digest;
-    }
-    return digest;
   }
 }

@@ -1,6 +1,9 @@
 package dev.muster.service.cluster;
 
+import static dev.muster.concurrent.Blocking.await;
+
 import dev.muster.config.secret.DataKeys;
+import dev.muster.store.core.State;
 import dev.muster.store.replicated.ClusterMembership.Role;
 import dev.muster.store.replicated.ClusterStatus;
 import dev.muster.store.replicated.MembershipException;
@@ -14,7 +17,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,33 +25,20 @@ import org.jspecify.annotations.Nullable;
  */
 record LearnerKeys(ReplicatedStore store, ClusterNodes nodes) {
   /** Fails with a {@link MembershipException} if the member is a learner that lacks a key. */
-  CompletableFuture<Void> check(String name) {
-    return store
-        .linearizable()
-        .thenCompose(state -> {
-          ClusterStatus status = store.status();
-          boolean isLearner =
-              status.members().stream()
-                  .anyMatch(at -> at.name().equals(name) && at.role() == Role.LEARNER);
-          return isLearner && !DataKeys.masterKeyIds(state).isEmpty()
-              ? compareWithVoters(name, status.voters())
-              : CompletableFuture.completedFuture(null);
-        });
-  }
-
-  private CompletableFuture<Void> compareWithVoters(String name, List<String> voters) {
-    return nodes
-        .collectFrom(name)
-        .thenAcceptBoth(
-            nodes.collectChecks(),
-            (own, all) ->
-                require(
-                    name,
-                    own.byNode().get(name),
-                    all.byNode().entrySet().stream()
-                        .filter(at -> voters.contains(at.getKey()))
-                        .map(Map.Entry::getValue)
-                        .toList()));
+  void check(String name) {
+    State state = await(store.linearizable());
+    ClusterStatus status = store.status();
+    boolean isLearner =
+        status.members().stream()
+            .anyMatch(at -> at.name().equals(name) && at.role() == Role.LEARNER);
+    if (!isLearner || DataKeys.masterKeyIds(state).isEmpty()) {
+      return;
+    }
+    var learner = nodes.collectFrom(name);
+    Map<String, NodeReport> all = await(nodes.collectChecks()).byNode();
+    List<NodeReport> voters =
+        status.voters().stream().map(all::get).filter(Objects::nonNull).toList();
+    require(name, await(learner).byNode().get(name), voters);
   }
 
   static void require(String name, @Nullable NodeReport learner, List<NodeReport> voters) {

@@ -37,7 +37,10 @@ public class MembershipService {
         "cluster/members/" + name,
         Map.of("address", address, "role", role.name().toLowerCase(Locale.ROOT)));
     return call.perform(Action.CLUSTER_ADD, Address.ALL)
-        .submit(() -> membership.add(name, address, role), done -> changed(name));
+        .runBlocking(() -> {
+          membership.add(name, address, role);
+          return changed(name);
+        });
   }
 
   /** Makes a learner a voter, and then removes the voter that it replaces, if any. */
@@ -47,20 +50,23 @@ public class MembershipService {
         "cluster/members/" + name,
         replaced == null ? Map.of() : Map.of("replaces", replaced));
     return call.perform(Action.CLUSTER_PROMOTE, ClusterService.CLUSTER)
-        .submit(
-            () ->
-                learnerKeys
-                    .check(name)
-                    .thenCompose(checked ->
-                        replaced == null
-                            ? membership.promote(name)
-                            : membership.replace(replaced, name)),
-            done -> changed(name));
+        .runBlocking(() -> {
+          learnerKeys.check(name);
+          if (replaced == null) {
+            membership.promote(name);
+          } else {
+            membership.replace(replaced, name);
+          }
+          return changed(name);
+        });
   }
 
   public Uni<Versioned<ChangedMember>> remove(Call call, String name) {
     return call.perform(Action.CLUSTER_REMOVE, ClusterService.CLUSTER)
-        .submit(() -> membership.remove(name), done -> changed(name));
+        .runBlocking(() -> {
+          membership.remove(name);
+          return changed(name);
+        });
   }
 
   /** Transfers leadership to the target, or else to any other voter, and returns the new leader. */
@@ -70,7 +76,7 @@ public class MembershipService {
         "cluster/leader",
         target == null ? Map.of() : Map.of("to", target));
     return call.perform(Action.CLUSTER_TRANSFER, ClusterService.CLUSTER)
-        .submit(() -> membership.transferLeadership(target), MembershipService::changed);
+        .runBlocking(() -> changed(membership.transferLeadership(target)));
   }
 
   private static Versioned<ChangedMember> changed(String name) {

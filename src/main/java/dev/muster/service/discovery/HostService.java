@@ -1,5 +1,7 @@
 package dev.muster.service.discovery;
 
+import static dev.muster.concurrent.Blocking.computeOnWorker;
+
 import dev.muster.access.permission.Address;
 import dev.muster.access.permission.Verb;
 import dev.muster.discovery.registration.HostMaintenance;
@@ -10,7 +12,6 @@ import dev.muster.service.Addresses;
 import dev.muster.service.Call;
 import dev.muster.service.Cursor;
 import dev.muster.service.Versioned;
-import dev.muster.service.Workers;
 import dev.muster.service.watch.BlockingQueries;
 import dev.muster.service.watch.Observation;
 import dev.muster.service.watch.ReadOptions;
@@ -75,24 +76,21 @@ public class HostService {
   public Uni<Versioned<MaintenanceChanged>> beginMaintenance(
       Call call, String address, String reason) {
     return call.perform(Action.MAINTENANCE_PUT, HOSTS)
-        .run(() ->
-            Uni.createFrom()
-                .completionStage(() -> hosts.by(call.actor()).begin(address, reason))
-                .flatMap(done -> Workers.offload(() -> begun(call, done))));
+        .runBlocking(() -> {
+          Updated done = hosts.by(call.actor()).begin(address, reason);
+          var preview = computeOnWorker(() -> preview(call, store.local(), done.address()));
+          return changed(done, preview.warnings());
+        });
   }
 
   public Uni<Versioned<MaintenanceChanged>> endMaintenance(Call call, String address) {
     return call.perform(Action.MAINTENANCE_DELETE, HOSTS)
-        .submit(() -> hosts.by(call.actor()).end(address), done -> changed(done, null));
+        .runBlocking(() -> changed(hosts.by(call.actor()).end(address), null));
   }
 
   private static Host host(String address, Node node) {
     return new Host(
         address, node.data().utf8(), Instant.ofEpochMilli(node.stat().createdMillis()).toString());
-  }
-
-  private Versioned<MaintenanceChanged> begun(Call call, Updated done) {
-    return changed(done, preview(call, store.local(), done.address()).warnings());
   }
 
   private static Versioned<MaintenanceChanged> changed(

@@ -1,5 +1,7 @@
 package dev.muster.service.namespace;
 
+import static dev.muster.concurrent.Blocking.await;
+
 import dev.muster.access.permission.Address;
 import dev.muster.access.role.Roles;
 import dev.muster.config.WriteResult;
@@ -10,7 +12,6 @@ import dev.muster.service.Addresses;
 import dev.muster.service.Call;
 import dev.muster.service.Cursor;
 import dev.muster.service.Deleted;
-import dev.muster.service.Errors;
 import dev.muster.service.NamespaceChecks;
 import dev.muster.service.Versioned;
 import dev.muster.service.Visibility;
@@ -112,17 +113,19 @@ public class NamespaceService {
   /** Deletes a namespace, which must be empty unless {@code force} is set. */
   public Uni<Versioned<Deleted>> delete(
       Call call, String name, boolean force, Precondition precondition) {
-    Uni<Versioned<Deleted>> delete =
-        Uni.createFrom()
-            .completionStage(() -> new Namespaces(call.store()).delete(name, force, precondition))
-            .map(result -> WriteResults.deleted(result, name));
-    // The bridges are deleted only once nothing else prevents the deletion.
     return call.perform(Action.NAMESPACE_DELETE, address(name))
-        .run(() ->
-            delete
-                .onFailure(failure ->
-                    force && Errors.of(failure).code() == ErrorCode.NAMESPACE_HAS_BRIDGES)
-                .recoverWithUni(() -> bridges.deleteAll(name).chain(() -> delete)));
+        .runBlocking(() -> {
+          var writer = new Namespaces(call.store());
+          WriteResult result = await(writer.delete(name, force, precondition));
+          // The bridges are deleted only once nothing else prevents the deletion.
+          if (force
+              && result instanceof WriteResult.Rejected rejected
+              && rejected.code() == ErrorCode.NAMESPACE_HAS_BRIDGES) {
+            bridges.deleteAll(name);
+            result = await(writer.delete(name, force, precondition));
+          }
+          return WriteResults.deleted(result, name);
+        });
   }
 
   private static Address address(String name) {

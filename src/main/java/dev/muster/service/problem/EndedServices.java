@@ -1,5 +1,7 @@
 package dev.muster.service.problem;
 
+import static dev.muster.concurrent.Blocking.await;
+
 import dev.muster.store.core.Path;
 import dev.muster.store.namespace.NamespaceNodes;
 import dev.muster.subscription.ServiceConsumer;
@@ -23,8 +25,8 @@ import java.util.function.Function;
 record EndedServices(
     Function<Path, CompletableFuture<SubscriptionListing<ServiceConsumer>>> consumers) {
 
-  /** Returns the same problems, but without harm where nobody asks for an ended service. */
-  CompletableFuture<List<Finding>> rate(List<Finding> found) {
+  /** Returns the same problems, but without harm where nobody asks for an ended service. Blocks. */
+  List<Finding> rate(List<Finding> found) {
     Map<String, CompletableFuture<Set<String>>> wanted = new HashMap<>();
     for (Finding each : found) {
       if (each.kind() == ProblemKind.SERVICE_ENDED && !wanted.containsKey(each.namespace())) {
@@ -32,8 +34,7 @@ record EndedServices(
         wanted.put(each.namespace(), listing.thenApply(EndedServices::names));
       }
     }
-    return CompletableFuture.allOf(wanted.values().toArray(CompletableFuture[]::new))
-        .thenApply(done -> found.stream().map(each -> rate(each, wanted)).toList());
+    return found.stream().map(each -> rate(each, wanted)).toList();
   }
 
   private static Finding rate(Finding problem, Map<String, CompletableFuture<Set<String>>> wanted) {
@@ -41,8 +42,8 @@ record EndedServices(
     if (problem.kind() != ProblemKind.SERVICE_ENDED || names == null) {
       return problem;
     }
-    return names.join().contains(problem.subject())
-            || names.join().contains(SubscriptionRegistry.ALL_SERVICES)
+    Set<String> asked = await(names);
+    return asked.contains(problem.subject()) || asked.contains(SubscriptionRegistry.ALL_SERVICES)
         ? problem
         : problem.withoutHarm();
   }

@@ -1,5 +1,8 @@
 package dev.muster.service.problem;
 
+import static dev.muster.concurrent.Blocking.await;
+import static dev.muster.concurrent.Blocking.computeOnWorker;
+
 import dev.muster.access.permission.Address;
 import dev.muster.access.permission.Verb;
 import dev.muster.concurrent.Scheduler;
@@ -9,7 +12,6 @@ import dev.muster.discovery.registration.DisplacedProcesses;
 import dev.muster.service.Action;
 import dev.muster.service.Call;
 import dev.muster.service.Versioned;
-import dev.muster.service.Workers;
 import dev.muster.service.cluster.ClusterService;
 import dev.muster.service.problem.ProblemView.ProblemList;
 import dev.muster.service.watch.BlockingQueries;
@@ -85,19 +87,14 @@ public class ProblemService {
   /** Lists the problems that the caller may see. */
   public Uni<Versioned<ProblemList>> list(Call call, ReadOptions options) {
     return call.perform(Action.BROWSE, Address.ALL)
-        .run(() -> queries.state(call, options).flatMap(state -> list(call, state)));
-  }
-
-  private Uni<Versioned<ProblemList>> list(Call call, State state) {
-    return Uni.createFrom()
-        .completionStage(
-            find(call.isAllowed(Verb.READ, ClusterService.CLUSTER))
-                .thenCompose(found ->
-                    ended.rate(found.all).thenApply(all -> new Findings(all, found.coversMembers))))
-        .flatMap(found ->
-            Workers.offload(
-                () -> new ProblemView(call, state).list(found.all, found.coversMembers)))
-        .map(list -> Versioned.at(state.revision(), list).largeIf(true));
+        .runBlocking(() -> {
+          State state = await(queries.state(call, options));
+          Findings found = await(find(call.isAllowed(Verb.READ, ClusterService.CLUSTER)));
+          List<Finding> rated = ended.rate(found.all);
+          ProblemList list =
+              computeOnWorker(() -> new ProblemView(call, state).list(rated, found.coversMembers));
+          return Versioned.at(state.revision(), list).largeIf(true);
+        });
   }
 
   /** Finds the problems, without regard to any caller's rights. */

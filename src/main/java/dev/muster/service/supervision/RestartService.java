@@ -1,5 +1,9 @@
 package dev.muster.service.supervision;
 
+import static dev.muster.concurrent.Blocking.await;
+import static dev.muster.concurrent.Blocking.computeOnWorker;
+import static dev.muster.concurrent.Blocking.runOnWorker;
+
 import dev.muster.access.permission.Address;
 import dev.muster.access.permission.Verb;
 import dev.muster.config.application.Application;
@@ -14,7 +18,6 @@ import dev.muster.service.Addresses;
 import dev.muster.service.Call;
 import dev.muster.service.NamespaceChecks;
 import dev.muster.service.Versioned;
-import dev.muster.service.Workers;
 import dev.muster.service.config.VisibleApplications;
 import dev.muster.service.watch.BlockingQueries;
 import dev.muster.service.watch.ReadOptions;
@@ -23,10 +26,7 @@ import dev.muster.store.replicated.ReplicatedStore;
 import io.smallrye.mutiny.Uni;
 import jakarta.inject.Singleton;
 import java.util.List;
-import java.util.concurrent.CompletionStage;
-import java.util.function.Consumer;
 import java.util.function.Function;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Takes the processes' consent to restarts, and lets operators see, pause and continue them. */
@@ -90,26 +90,37 @@ public class RestartService {
   public Uni<Versioned<RestartsChanged>> pause(Call call, String namespace) {
     return call.perform(
             Action.RESTART_PAUSE, Addresses.configs(NamespaceChecks.requireName(namespace)))
-        .run(() -> write(namespace, state -> {}, () -> writer.pause(namespace), state -> null));
+        .runBlocking(() -> {
+          NamespaceChecks.requireExists(await(store.linearizable()), namespace);
+          return result(namespace, await(writer.pause(namespace)), null);
+        });
   }
 
   /** Ends a namespace's pause. Applications whose restarts have stopped stay stopped. */
   public Uni<Versioned<RestartsChanged>> resume(Call call, String namespace) {
     return call.perform(
             Action.RESTART_CONTINUE, Addresses.configs(NamespaceChecks.requireName(namespace)))
-        .run(() -> write(namespace, state -> {}, () -> writer.resume(namespace), state -> null));
+        .runBlocking(() -> {
+          NamespaceChecks.requireExists(await(store.linearizable()), namespace);
+          return result(namespace, await(writer.resume(namespace)), null);
+        });
   }
 
   /** Takes an application as it is and confirms its changes, or says why that would not help. */
   public Uni<Versioned<RestartsChanged>> resume(Call call, String namespace, String application) {
     return call.perform(Action.RESTART_CONTINUE)
         .requiringWithin(Verb.PUBLISH, Addresses.configs(NamespaceChecks.requireName(namespace)))
-        .run(() ->
-            write(
-                namespace,
-                state -> requireOwner(call, state, namespace, application),
-                () -> writer.resume(namespace, application),
-                state -> whyNotContinued(call, state, namespace, application)));
+        .runBlocking(() -> {
+          State state = await(store.linearizable());
+          NamespaceChecks.requireExists(state, namespace);
+          runOnWorker(() -> requireOwner(call, state, namespace, application));
+          if (await(writer.resume(namespace, application))) {
+            return result(namespace, true, null);
+          }
+          String why =
+              computeOnWorker(() -> whyNotContinued(call, store.local(), namespace, application));
+          return result(namespace, false, why);
+        });
   }
 
   private static String whyNotContinued(Call call, State state, String namespace, String name) {
@@ -141,29 +152,10 @@ public class RestartService {
     }
   }
 
-  /**
-   * Runs a check of the latest state on a worker, then a write, and explains one without effect.
-   */
-  private Uni<Versioned<RestartsChanged>> write(
-      String namespace,
-      Consumer<State> check,
-      Supplier<CompletionStage<Boolean>> write,
-      Function<State, @Nullable String> explain) {
-    return Uni.createFrom()
-        .completionStage(store::linearizable)
-        .invoke(state -> NamespaceChecks.requireExists(state, namespace))
-        .call(state ->
-            Workers.offload(() -> {
-              check.accept(state);
-              return state;
-            }))
-        .chain(() -> Uni.createFrom().completionStage(write))
-        .chain(changed ->
-            Workers.offload(() -> {
-              State state = store.local();
-              boolean isPaused = new Restarts(state, namespace).paused() != null;
-              String why = changed ? null : explain.apply(state);
-              return Versioned.at(state.revision(), new RestartsChanged(changed, isPaused, why));
-            }));
+  private Versioned<RestartsChanged> result(
+      String namespace, boolean changed, @Nullable String why) {
+    State state = store.local();
+    boolean isPaused = new Restarts(state, namespace).paused() != null;
+    return Versioned.at(state.revision(), new RestartsChanged(changed, isPaused, why));
   }
 }

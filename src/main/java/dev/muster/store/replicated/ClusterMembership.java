@@ -1,12 +1,11 @@
 package dev.muster.store.replicated;
 
-import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Changes the members of a running cluster. Any node forwards these calls to the leader.
  *
- * <p>A change completes once it is committed. It fails with {@link MembershipException} if it is
+ * <p>A change blocks until it is committed. It fails with {@link MembershipException} if it is
  * rejected, or with {@link UnavailableException} if there is no leader or the leader is lost. Every
  * change is safe to retry.
  *
@@ -35,28 +34,28 @@ public interface ClusterMembership {
    * @param address its cluster port as {@code host:port}
    * @param role {@link Role#LEARNER} or {@link Role#REPLICA}
    */
-  CompletableFuture<Void> add(String name, String address, Role role);
+  void add(String name, String address, Role role);
 
   /** Makes a learner that has caught up a voter. Does nothing if it is a voter already. */
-  CompletableFuture<Void> promote(String name);
+  void promote(String name);
 
   /**
    * Removes a member, after transferring leadership if it is the leader. The removed node exits
    * with code 0 and refuses to start again on the same data.
    */
-  CompletableFuture<Void> remove(String name);
+  void remove(String name);
 
   /**
    * Promotes a learner and then removes the voter it replaces. If the second step fails, both are
    * voters until the call is repeated, and the outcome is {@link
    * UnavailableException.Outcome#UNKNOWN}.
    */
-  CompletableFuture<Void> replace(String voter, String learner);
+  void replace(String voter, String learner);
 
   /**
    * Transfers leadership and returns the new leader's name.
    *
    * @param target a voter, or null for any other voter that is up to date
    */
-  CompletableFuture<String> transferLeadership(@Nullable String target);
+  String transferLeadership(@Nullable String target);
 }

@@ -1,5 +1,8 @@
 package dev.muster.webhook.service;
 
+import static dev.muster.concurrent.Blocking.await;
+import static dev.muster.concurrent.Blocking.runOnWorker;
+
 import dev.muster.config.ListPage;
 import dev.muster.config.WriteResult;
 import dev.muster.error.ErrorCode;
@@ -17,7 +20,6 @@ import dev.muster.service.Deleted;
 import dev.muster.service.NamespaceChecks;
 import dev.muster.service.ServiceOperation;
 import dev.muster.service.Versioned;
-import dev.muster.service.Workers;
 import dev.muster.service.config.WriteResults;
 import dev.muster.service.watch.BlockingQueries;
 import dev.muster.service.watch.ReadOptions;
@@ -109,16 +111,14 @@ public class WebhookService {
   public Uni<Versioned<WebhookWritten>> put(
       Call call, WebhookKey key, WebhookSpec spec, Precondition precondition) {
     return perform(call, Action.WEBHOOK_PUT, key.namespace)
-        .run(() ->
-            Workers.offload(() -> checkHost(spec))
-                .flatMap(checked ->
-                    Uni.createFrom()
-                        .completionStage(
-                            writer.put(key.namespace, key.name, checked, precondition)))
-                .map(WriteResults::written)
-                .map(write ->
-                    WriteResults.versioned(
-                        write, written(key, write, WriteResults.effectName(write)))));
+        .runBlocking(() -> {
+          if (spec.url() instanceof HttpUrl url) {
+            runOnWorker(() -> outbound.checkHost("url", url.host()));
+          }
+          WriteResult.Written write =
+              WriteResults.written(await(writer.put(key.namespace, key.name, spec, precondition)));
+          return WriteResults.versioned(write, written(key, write, WriteResults.effectName(write)));
+        });
   }
 
   public Uni<Versioned<Deleted>> delete(Call call, WebhookKey key, Precondition precondition) {
@@ -155,14 +155,6 @@ public class WebhookService {
       WebhookKey key, WriteResult result, String name) {
     WriteResult.Written write = WriteResults.written(result);
     return Versioned.at(write.revision(), written(key, write, name));
-  }
-
-  private WebhookSpec checkHost(WebhookSpec spec) {
-    HttpUrl url = spec.url();
-    if (url != null) {
-      outbound.checkHost("url", url.host());
-    }
-    return spec;
   }
 
   private <T> Uni<Versioned<T>> read(

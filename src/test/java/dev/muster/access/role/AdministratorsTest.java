@@ -9,6 +9,7 @@ import dev.muster.access.permission.Grant;
 import dev.muster.access.token.Tokens;
 import dev.muster.access.user.Users;
 import dev.muster.audit.AuditedOperation;
+import dev.muster.concurrent.Blocking;
 import dev.muster.error.ErrorCode;
 import dev.muster.error.MusterException;
 import dev.muster.store.replicated.LocalStore;
@@ -85,7 +86,7 @@ class AdministratorsTest {
 
     putRole("admin /access").join();
     var otherRoleAndPassword = new Users.Spec("jane", List.of("ops"), null, null, true);
-    users.put(otherRoleAndPassword, ANY, newPassword -> EVENT).join();
+    users.put(otherRoleAndPassword, ANY, newPassword -> EVENT);
   }
 
   @ParameterizedTest
@@ -165,7 +166,7 @@ class AdministratorsTest {
 
   private CompletableFuture<Users.Written> putUser(String role, @Nullable Boolean disabled) {
     var spec = new Users.Spec("jane", List.of(role), disabled, null, false);
-    return users.put(spec, ANY, newPassword -> EVENT);
+    return Blocking.start(() -> users.put(spec, ANY, newPassword -> EVENT));
   }
 
   private CompletableFuture<Roles.Written> putRole(String grant, String... holders) {

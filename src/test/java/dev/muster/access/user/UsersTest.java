@@ -14,6 +14,7 @@ import dev.muster.access.role.Administrators;
 import dev.muster.access.role.Role;
 import dev.muster.access.role.Roles;
 import dev.muster.audit.AuditedOperation;
+import dev.muster.concurrent.Blocking;
 import dev.muster.error.ErrorCode;
 import dev.muster.error.MusterException;
 import dev.muster.store.core.Change;
@@ -76,7 +77,7 @@ class UsersTest {
   }
 
   private Users.Written put(Users.Spec spec) {
-    return get(users.put(spec, new Precondition.None(), newPassword -> EVENT));
+    return users.put(spec, new Precondition.None(), newPassword -> EVENT);
   }
 
   private static SignIns.Attempt attempt(String name, String password) {
@@ -84,7 +85,7 @@ class UsersTest {
   }
 
   private SignIns.SignedIn signIn(String name, String password) {
-    return get(signIns.signIn(attempt(name, password)));
+    return signIns.signIn(attempt(name, password));
   }
 
   private static MusterException assertRejected(ErrorCode code, Runnable action) {
@@ -178,8 +179,8 @@ class UsersTest {
   private long countOverflows(int count) {
     List<CompletableFuture<SignIns.SignedIn>> guesses = new ArrayList<>();
     for (int i = 0; i < count; i++) {
-      guesses.add(
-          signIns.signIn(new SignIns.Attempt("nobody-" + i, PASSWORD, "10.0.1." + i, null)));
+      var guess = new SignIns.Attempt("nobody-" + i, PASSWORD, "10.0.1." + i, null);
+      guesses.add(Blocking.start(() -> signIns.signIn(guess)));
     }
     long overflows = 0;
     for (CompletableFuture<SignIns.SignedIn> guess : guesses) {
@@ -255,9 +256,8 @@ class UsersTest {
     SignIns.SignedIn elsewhere = signIn("jane", PASSWORD);
     String next = "a quite different one";
     assertRejected(
-        ErrorCode.WRONG_PASSWORD,
-        () -> get(signIns.changePassword(attempt("jane", next), next, EVENT)));
-    SignIns.SignedIn jane = get(signIns.changePassword(attempt("jane", PASSWORD), next, EVENT));
+        ErrorCode.WRONG_PASSWORD, () -> signIns.changePassword(attempt("jane", next), next, EVENT));
+    SignIns.SignedIn jane = signIns.changePassword(attempt("jane", PASSWORD), next, EVENT);
     assertSignedOut(elsewhere);
     signIns.authenticate(jane.secret());
     assertWrongPassword("jane", PASSWORD);
@@ -337,11 +337,10 @@ class UsersTest {
       assertThrows(TooManySignInsException.class, () -> signIn(name, PASSWORD));
     }
     SignIns.Attempt known = new SignIns.Attempt("jane", PASSWORD, ADDRESS, before.device());
-    assertEquals(before.device(), get(signIns.signIn(known)).device());
+    assertEquals(before.device(), signIns.signIn(known).device());
     assertThrows(
         TooManySignInsException.class,
-        () ->
-            get(signIns.signIn(new SignIns.Attempt("nobody", PASSWORD, ADDRESS, before.device()))));
+        () -> signIns.signIn(new SignIns.Attempt("nobody", PASSWORD, ADDRESS, before.device())));
     now += AccessLimits.FAILURE_WAIT_MILLIS;
     assertNotNull(signIn("jane", PASSWORD));
   }

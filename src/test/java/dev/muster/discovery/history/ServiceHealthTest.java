@@ -72,14 +72,14 @@ class ServiceHealthTest extends HistoryFixture {
   @ValueSource(booleans = {false, true})
   void aHostThatIsSwitchedOffInItsMaintenanceLeavesAnOutage(boolean shutsDown) {
     start(1, 1);
-    hosts.begin("10.0.0.2", "new disk").join();
+    hosts.begin("10.0.0.2", "new disk");
     if (shutsDown) {
       drains.begin(key(1), ANN).join();
       deregister(1);
     }
     crash(1, 1);
     advance(REMOVAL_MILLIS);
-    hosts.end("10.0.0.2").join();
+    hosts.end("10.0.0.2");
     advance(2_000);
     assertEquals(ENDED, problems());
 
@@ -92,11 +92,11 @@ class ServiceHealthTest extends HistoryFixture {
   @Test
   void aMaintenanceThatEndsBeforeItsDrainedInstanceIsRemovedLeavesAnOutage() {
     start(1, 1);
-    hosts.begin("10.0.0.2", "new disk").join();
+    hosts.begin("10.0.0.2", "new disk");
     drains.begin(key(1), ANN).join();
     crash(1, 1);
     advance(5_000);
-    hosts.end("10.0.0.2").join();
+    hosts.end("10.0.0.2");
     advance(REMOVAL_MILLIS);
     assertEquals(ENDED, problems());
   }
@@ -104,10 +104,10 @@ class ServiceHealthTest extends HistoryFixture {
   @Test
   void aMaintenanceThatItsInstanceSurvivesLeavesNothing() {
     start(1, 1);
-    hosts.begin("10.0.0.2", "new disk").join();
+    hosts.begin("10.0.0.2", "new disk");
     advance(60_000);
     assertEquals(List.of(), new ProblemScans(store).next());
-    hosts.end("10.0.0.2").join();
+    hosts.end("10.0.0.2");
     deregister(1);
     advance(2_000);
     assertEquals(List.of(), problems());
@@ -116,10 +116,10 @@ class ServiceHealthTest extends HistoryFixture {
   @Test
   void aHostMayBeSwitchedOffWhileAnotherOneServes() {
     start(1, 2);
-    hosts.begin("10.0.0.2", "new disk").join();
+    hosts.begin("10.0.0.2", "new disk");
     crash(1, 1);
     advance(REMOVAL_MILLIS);
-    hosts.end("10.0.0.2").join();
+    hosts.end("10.0.0.2");
     assertEquals("up 1/1", listed());
     deregister(2);
     advance(2_000);

@@ -65,10 +65,7 @@ class ServiceHistoryTest extends HistoryFixture {
   @Test
   void namesMaintenanceWeightRulesTakeoversAndBridges() {
     start(1, 2);
-    new HostMaintenance(store, statusWriter, Runnable::run)
-        .by("ann")
-        .begin("10.0.0.2", "new disk")
-        .join();
+    new HostMaintenance(store, statusWriter, Runnable::run).by("ann").begin("10.0.0.2", "new disk");
     var rules = List.of(new WeightRule(Selector.parse("id=cart-2"), 0));
     new ServiceSettingsStore(Actor.attributing(store, "ci"))
         .update("shop", "cart", null, old -> old.withWeights(rules))

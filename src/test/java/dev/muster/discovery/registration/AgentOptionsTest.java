@@ -110,13 +110,13 @@ class AgentOptionsTest extends LeaseFixture {
   @Test
   void isInMaintenanceWhileEitherHostIs() {
     HostMaintenance hosts = new HostMaintenance(store, statusWriter, Runnable::run);
-    hosts.begin("127.0.0.3", "agent").join();
+    hosts.begin("127.0.0.3", "agent");
     put(LEASED);
     assertEquals("agent", InstanceStatus.of(node(1)).maintenance());
-    hosts.begin("127.0.0.2", "advertised").join();
-    hosts.end("127.0.0.2").join();
+    hosts.begin("127.0.0.2", "advertised");
+    hosts.end("127.0.0.2");
     assertEquals("agent", InstanceStatus.of(node(1)).maintenance());
-    hosts.end("127.0.0.3").join();
+    hosts.end("127.0.0.3");
     assertNull(InstanceStatus.of(node(1)).maintenance());
   }
 

@@ -3,7 +3,6 @@ package dev.muster.discovery.registration;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.muster.discovery.InterleavedStore;
 import dev.muster.discovery.catalog.Nodes;
@@ -18,7 +17,6 @@ import dev.muster.store.core.Path;
 import dev.muster.store.core.Reply;
 import dev.muster.store.replicated.LocalStore;
 import java.util.List;
-import java.util.concurrent.CompletionException;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -74,39 +72,37 @@ class HostMaintenanceTest {
 
   @Test
   void updatesMoreInstancesThanOneBatch() {
-    assertEquals(1_200, hosts.begin(HOST, "disk").join().instances());
+    assertEquals(1_200, hosts.begin(HOST, "disk").instances());
     assertEquals(1_200, drainedCount());
-    assertEquals(1_200, hosts.end(HOST).join().instances());
+    assertEquals(1_200, hosts.end(HOST).instances());
     assertEquals(0, drainedCount());
   }
 
   @Test
   void repeatingInterruptedEndUpdatesRemainingInstances() {
-    hosts.begin(HOST, "disk").join();
+    hosts.begin(HOST, "disk");
     write(
         new Change.Delete(
             HostMaintenance.ALL.child(HOST))); // As if the server died before updating instances.
-    assertEquals(1_200, hosts.end(HOST).join().instances());
+    assertEquals(1_200, hosts.end(HOST).instances());
     assertEquals(0, drainedCount());
-    CompletionException unknown =
-        assertThrows(CompletionException.class, () -> hosts.end(HOST).join());
-    assertTrue(unknown.getCause() instanceof MusterException);
+    assertThrows(MusterException.class, () -> hosts.end(HOST));
   }
 
   @Test
   void beginDuringEndWins() {
-    hosts.begin(HOST, "disk").join();
+    hosts.begin(HOST, "disk");
     store.beforeNextCommand(() -> {}); // Lets the deletion of the host's record pass.
-    store.beforeNextCommand(() -> otherNode.begin(HOST, "disk again").join());
-    hosts.end(HOST).join();
+    store.beforeNextCommand(() -> otherNode.begin(HOST, "disk again"));
+    hosts.end(HOST);
     assertEquals(1_200, drainedCount());
   }
 
   @Test
   void endDuringBeginWins() {
     store.beforeNextCommand(() -> {}); // Lets the write of the host's record pass.
-    store.beforeNextCommand(() -> otherNode.end(HOST).join());
-    hosts.begin(HOST, "disk").join();
+    store.beforeNextCommand(() -> otherNode.end(HOST));
+    hosts.begin(HOST, "disk");
     assertEquals(0, drainedCount());
   }
 }

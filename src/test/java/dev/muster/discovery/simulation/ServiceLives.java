@@ -167,14 +167,14 @@ final class ServiceLives {
   }
 
   private void switchOff(List<Pod> pods) {
-    pods.forEach(pod -> hosts.begin(pod.address, "new disk").join());
+    pods.forEach(pod -> hosts.begin(pod.address, "new disk"));
     pause(0, 10_000);
     if (random.nextBoolean()) {
       pods.forEach(this::stop);
     }
     running.removeAll(pods);
     pause(0, 60_000);
-    pods.forEach(pod -> hosts.end(pod.address).join());
+    pods.forEach(pod -> hosts.end(pod.address));
   }
 
   private List<Pod> serve(int count) {

@@ -36,7 +36,7 @@ class EndedServicesTest {
     var listing =
         new SubscriptionListing<>(List.of(consumer), 1, 0, untracked, new TreeSet<>(silentNodes));
     return new EndedServices(services -> CompletableFuture.completedFuture(listing))
-        .rate(FOUND).join().stream()
+        .rate(FOUND).stream()
             .filter(each -> each.harm() == ProblemKind.Harm.NONE)
             .map(Finding::subject)
             .toList();

@@ -1,13 +1,14 @@
 package dev.muster.store.raft;
 
+import static dev.muster.concurrent.Blocking.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import dev.muster.cluster.Await;
 import dev.muster.cluster.Ports;
 import dev.muster.concurrent.Scheduler;
+import dev.muster.concurrent.Threads;
 import dev.muster.store.core.Bytes;
 import dev.muster.store.core.Change;
 import dev.muster.store.core.Command;
@@ -30,9 +31,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.ExecutionException;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jgroups.protocols.DISCARD;
 import org.jgroups.protocols.TP;
@@ -41,6 +40,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests membership changes on real logs and sockets, under write load and with leader crashes. */
@@ -69,8 +69,8 @@ class OnlineMembershipTest {
     start(single);
     load.repeat(Duration.ofMillis(20), this::write);
     awaitWrites();
-    assertRejected(Reason.NO_CLUSTER_PORT, api().add("n2", address("n2"), Role.LEARNER));
-    assertRejected(Reason.LAST_VOTER, api().remove("n1"));
+    assertRejected(Reason.NO_CLUSTER_PORT, () -> api().add("n2", address("n2"), Role.LEARNER));
+    assertRejected(Reason.LAST_VOTER, () -> api().remove("n1"));
     nodes.remove("n1").close();
     join("n1", "n1");
     for (String name : List.of("n2", "n3")) {
@@ -101,7 +101,7 @@ class OnlineMembershipTest {
     awaitWrites();
     List<String> expected = List.copyOf(acknowledged);
     for (RaftStore node : nodes.values()) {
-      retry(node::linearizable);
+      retry(() -> await(node.linearizable()));
       assertEquals(List.of("n2", "n3", "n4", "n5", "n6"), node.status().voters());
       expected.forEach(
           key -> assertNotNull(node.local().tree().find(dev.muster.store.core.Path.of(key)), key));
@@ -116,13 +116,13 @@ class OnlineMembershipTest {
     RaftStore replica = join("r", "n1");
     retry(() -> api().add("n2", address("n2"), Role.LEARNER));
     retry(() -> api().add("r", address("r"), Role.REPLICA));
-    retry(replica::linearizable);
+    retry(() -> await(replica.linearizable()));
     assertEquals(1, replica.status().quorum());
-    assertRejected(Reason.WRONG_ROLE, replica.membership().promote("r"));
+    assertRejected(Reason.WRONG_ROLE, () -> replica.membership().promote("r"));
 
     retry(() -> replica.membership().replace("n1", "n2"));
     nodes.get("n1").removed().get();
-    assertEquals("n2", replica.membership().transferLeadership("n2").get());
+    assertEquals("n2", replica.membership().transferLeadership("n2"));
     assertEquals(
         List.of(List.of("n2", address("n2"), Role.VOTER), List.of("r", address("r"), Role.REPLICA)),
         replica.status().members().stream()
@@ -131,12 +131,12 @@ class OnlineMembershipTest {
   }
 
   /** Crashes the leader while it handles the request, repeats the request and restarts the node. */
-  private void crashLeaderDuring(Supplier<CompletableFuture<?>> request) throws Exception {
+  private void crashLeaderDuring(Runnable request) throws Exception {
     awaitWrites();
     RaftChannel leader =
         LoopbackMembers.leader(nodes.values().stream().map(RaftStore::raftChannel).toList());
     RaftStatus before = leader.status();
-    CompletableFuture<?> first = request.get();
+    CompletableFuture<?> first = CompletableFuture.runAsync(request, Threads.virtual("request"));
     Await.until(
         "the request takes effect",
         () ->
@@ -155,30 +155,27 @@ class OnlineMembershipTest {
   }
 
   /** Repeats a request as an operator would. A repeated removal finds its member gone. */
-  private static void retry(Supplier<CompletableFuture<?>> request) throws Exception {
+  private static void retry(Runnable request) throws Exception {
     Await.until(
         "the request succeeds",
         () -> {
           try {
-            request.get().get();
+            request.run();
             return true;
-          } catch (ExecutionException failed) {
-            if (failed.getCause() instanceof MembershipException rejected) {
-              return switch (rejected.reason()) {
-                case UNKNOWN_MEMBER -> true;
-                case NOT_CAUGHT_UP, QUORUM_AT_RISK, CHANGE_IN_PROGRESS -> false;
-                default -> throw rejected;
-              };
-            }
-            assertInstanceOf(UnavailableException.class, failed.getCause());
+          } catch (MembershipException rejected) {
+            return switch (rejected.reason()) {
+              case UNKNOWN_MEMBER -> true;
+              case NOT_CAUGHT_UP, QUORUM_AT_RISK, CHANGE_IN_PROGRESS -> false;
+              default -> throw rejected;
+            };
+          } catch (UnavailableException _) {
             return false;
           }
         });
   }
 
-  private static void assertRejected(Reason reason, CompletableFuture<?> request) {
-    Throwable cause = assertThrows(ExecutionException.class, request::get).getCause();
-    assertEquals(reason, assertInstanceOf(MembershipException.class, cause).reason());
+  private static void assertRejected(Reason reason, Executable request) {
+    assertEquals(reason, assertThrows(MembershipException.class, request).reason());
   }
 
   /** Returns the API of a voter, preferably not that of the founder, which gets removed. */

@@ -1,5 +1,9 @@
 package dev.muster.compat.consul.kv;
 
+import static dev.muster.concurrent.Blocking.await;
+import static dev.muster.concurrent.Blocking.awaitUncancellably;
+import static dev.muster.concurrent.Blocking.computeOnWorker;
+
 import dev.muster.access.permission.Verb;
 import dev.muster.compat.consul.kv.KvOperation.KvVerb;
 import dev.muster.config.ParseExecutor;
@@ -43,18 +47,17 @@ import io.smallrye.mutiny.Uni;
 import io.smallrye.mutiny.infrastructure.Infrastructure;
 import jakarta.inject.Singleton;
 import java.nio.ByteBuffer;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.Gatherers;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -201,50 +204,36 @@ public class KvService {
   public Uni<Versioned<List<KvEntry>>> deleteTree(Call call, String namespace, String prefix) {
     var operations = List.of(new KvOperation(KvVerb.DELETE_TREE, prefix, Bytes.EMPTY, 0, 0, ""));
     return authorize(call, namespace, operations)
-        .submit(
-            () ->
-                submit(call, namespace, operations)
-                    .exceptionallyCompose(failure ->
-                        needsBatches(failure)
-                            ? deleteInBatches(call, new KeyPrefix(namespace, prefix))
-                            : CompletableFuture.failedFuture(failure)),
-            Function.identity());
+        .runBlocking(() -> {
+          try {
+            return await(submit(call, namespace, operations));
+          } catch (LimitExceededException | ContentionException _) {
+            return deleteInBatches(call, new KeyPrefix(namespace, prefix));
+          }
+        });
   }
 
-  private static boolean needsBatches(Throwable failure) {
-    Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
-    return cause instanceof LimitExceededException || cause instanceof ContentionException;
+  /** Once the first batch is submitted, the others follow even if the client disconnects. */
+  private Versioned<List<KvEntry>> deleteInBatches(Call call, KeyPrefix prefix) {
+    State state = await(writer.store().linearizable());
+    Versioned<List<KvEntry>> result = Versioned.at(state.revision(), List.of());
+    for (List<KvOperation> batch : computeOnWorker(() -> planBatches(call, state, prefix))) {
+      result = awaitUncancellably(submit(call, prefix.namespace(), batch));
+    }
+    return result;
   }
 
-  private CompletableFuture<Versioned<List<KvEntry>>> deleteInBatches(Call call, KeyPrefix prefix) {
-    String namespace = prefix.namespace();
-    Function<State, CompletableFuture<Versioned<List<KvEntry>>>> deleteAll =
-        state -> {
-          List<StoredKey> keys = prefix.keys(state);
-          keys.forEach(key -> prefix.requirePublish(call, key));
-          List<KvOperation> deletes =
-              keys.stream()
-                  .map(key -> new KvOperation(KvVerb.DELETE, key.key(), Bytes.EMPTY, 0, 0, ""))
-                  .toList();
-          List<List<KvOperation>> batches = new ArrayList<>();
-          for (int from = 0; from < deletes.size(); from += KvLimits.OPERATIONS_MAX) {
-            batches.add(
-                deletes.subList(from, Math.min(deletes.size(), from + KvLimits.OPERATIONS_MAX)));
-          }
-          // Planning every batch first fails on a key that must not be deleted, before any other
-          // is.
-          batches.forEach(batch -> begin(call, state, namespace).plan(batch, planner));
-          var done =
-              CompletableFuture.completedFuture(Versioned.at(state.revision(), List.<KvEntry>of()));
-          for (List<KvOperation> batch : batches) {
-            done = done.thenCompose(previous -> submit(call, namespace, batch));
-          }
-          return done;
-        };
-    return writer
-        .store()
-        .linearizable()
-        .thenComposeAsync(deleteAll, Infrastructure.getDefaultWorkerPool());
+  /** Fails on a key that must not be deleted, before any other key is. */
+  private List<List<KvOperation>> planBatches(Call call, State state, KeyPrefix prefix) {
+    List<StoredKey> keys = prefix.keys(state);
+    keys.forEach(key -> prefix.requirePublish(call, key));
+    List<List<KvOperation>> batches =
+        keys.stream()
+            .map(key -> new KvOperation(KvVerb.DELETE, key.key(), Bytes.EMPTY, 0, 0, ""))
+            .gather(Gatherers.windowFixed(KvLimits.OPERATIONS_MAX))
+            .toList();
+    batches.forEach(batch -> begin(call, state, prefix.namespace()).plan(batch, planner));
+    return batches;
   }
 
   private static ServiceOperation authorize(

@@ -14,7 +14,7 @@ import java.time.Duration;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
-import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
 public final class ForwardingMembership implements ClusterMembership {
   private static final Duration CHANGE_TIMEOUT = Duration.ofSeconds(10);
   private static final Duration RETRY_TIMEOUT = Duration.ofSeconds(5);
-  private static final long RETRY_PAUSE_MILLIS = 50;
+  private static final Duration RETRY_PAUSE = Duration.ofMillis(50);
 
   private final ReplicatedStore store;
   private final Peers peers;
@@ -51,95 +51,90 @@ public final class ForwardingMembership implements ClusterMembership {
   }
 
   @Override
-  public CompletableFuture<Void> add(String name, String address, Role role) {
-    return switch (role) {
+  public void add(String name, String address, Role role) {
+    switch (role) {
       case LEARNER -> submit(ChangeType.ADD_LEARNER, name, address);
       case REPLICA -> submit(ChangeType.ADD_REPLICA, name, address);
       case VOTER ->
-          CompletableFuture.failedFuture(
-              new MembershipException(
-                  Reason.INVALID, "Add the member as a learner, then make it a voter."));
-    };
-  }
-
-  @Override
-  public CompletableFuture<Void> promote(String name) {
-    return submit(ChangeType.PROMOTE, name, "");
-  }
-
-  @Override
-  public CompletableFuture<Void> remove(String name) {
-    return submit(ChangeType.REMOVE, name, "");
-  }
-
-  @Override
-  public CompletableFuture<Void> replace(String voter, String learner) {
-    return submit(ChangeType.PROMOTE_REPLACEMENT, learner, voter)
-        .thenCompose(promoted -> removeReplaced(voter, learner));
-  }
-
-  /** Removes the old voter. The promotion has committed, so a failure has an unknown outcome. */
-  private CompletableFuture<Void> removeReplaced(String voter, String learner) {
-    return remove(voter)
-        .exceptionally(failure -> {
-          if (unwrap(failure) instanceof MembershipException rejected
-              && rejected.reason() == Reason.UNKNOWN_MEMBER) {
-            return null;
-          }
-          throw new UnavailableException(
-              Outcome.UNKNOWN,
-              "%s is now a voter, but %s may still be a voter. Repeat the request. The removal failed with: %s"
-                  .formatted(learner, voter, unwrap(failure).getMessage()));
-        });
-  }
-
-  @Override
-  public CompletableFuture<String> transferLeadership(@Nullable String target) {
-    String name = Objects.requireNonNullElse(target, "");
-    return submit(ChangeType.TRANSFER, name, "")
-        .thenCompose(steppedDown -> store.barrier().handle((state, failure) -> failure == null))
-        .thenApply(committedByNewLeader -> {
-          String leader = committedByNewLeader ? store.status().leader() : null;
-          if (leader == null || !(name.isEmpty() || name.equals(leader))) {
-            throw ChangeFailures.outcomeUnknown();
-          }
-          return leader;
-        });
-  }
-
-  private CompletableFuture<Void> submit(ChangeType kind, String name, String argument) {
-    try {
-      return submit(
-          new MembershipChange(kind, name, argument), System.nanoTime() + RETRY_TIMEOUT.toNanos());
-    } catch (MembershipException invalid) {
-      return CompletableFuture.failedFuture(invalid);
+          throw new MembershipException(
+              Reason.INVALID, "Add the member as a learner, then make it a voter.");
     }
+  }
+
+  @Override
+  public void promote(String name) {
+    submit(ChangeType.PROMOTE, name, "");
+  }
+
+  @Override
+  public void remove(String name) {
+    submit(ChangeType.REMOVE, name, "");
+  }
+
+  @Override
+  public void replace(String voter, String learner) {
+    submit(ChangeType.PROMOTE_REPLACEMENT, learner, voter);
+    try {
+      remove(voter);
+    } catch (RuntimeException failure) {
+      if (failure instanceof MembershipException rejected
+          && rejected.reason() == Reason.UNKNOWN_MEMBER) {
+        return;
+      }
+      // The promotion has committed, so the request as a whole has an unknown outcome.
+      throw new UnavailableException(
+          Outcome.UNKNOWN,
+          "%s is now a voter, but %s may still be a voter. Repeat the request. The removal failed with: %s"
+              .formatted(learner, voter, failure.getMessage()));
+    }
+  }
+
+  @Override
+  public String transferLeadership(@Nullable String target) {
+    String name = Objects.requireNonNullElse(target, "");
+    submit(ChangeType.TRANSFER, name, "");
+    awaitOrUnknown(store.barrier()); // The old leader has stepped down, so a new one commits it.
+    String leader = store.status().leader();
+    if (leader == null || !(name.isEmpty() || name.equals(leader))) {
+      throw ChangeFailures.outcomeUnknown();
+    }
+    return leader;
   }
 
   /** Retries while the change is known not to have been applied, as during an election. */
-  private CompletableFuture<Void> submit(MembershipChange change, long deadlineNanos) {
-    return sendToLeader(String.join(" ", change.kind().name(), change.name(), change.argument()))
-        .exceptionallyComposeAsync(
-            failure ->
-                unwrap(failure) instanceof UnavailableException unavailable
-                        && unavailable.outcome() == Outcome.NOT_DONE
-                        && System.nanoTime() - deadlineNanos < 0
-                    ? submit(change, deadlineNanos)
-                    : CompletableFuture.failedFuture(failure),
-            CompletableFuture.delayedExecutor(RETRY_PAUSE_MILLIS, TimeUnit.MILLISECONDS));
+  private void submit(ChangeType kind, String name, String argument) {
+    var change = new MembershipChange(kind, name, argument);
+    long deadlineNanos = System.nanoTime() + RETRY_TIMEOUT.toNanos();
+    while (true) {
+      try {
+        sendToLeader(String.join(" ", change.kind().name(), change.name(), change.argument()));
+        return;
+      } catch (UnavailableException failure) {
+        if (failure.outcome() != Outcome.NOT_DONE || System.nanoTime() - deadlineNanos >= 0) {
+          throw failure;
+        }
+        LockSupport.parkNanos(RETRY_PAUSE.toNanos());
+      }
+    }
   }
 
-  private CompletableFuture<Void> sendToLeader(String request) {
+  private void sendToLeader(String request) {
     String leader = store.status().leader();
     if (leader == null || !peers.reachable().contains(leader)) {
-      return CompletableFuture.failedFuture(ChangeFailures.notApplied());
+      throw ChangeFailures.notApplied();
     }
-    return peers
-        .request(leader, Peers.Topic.MEMBERSHIP, request.getBytes(UTF_8), CHANGE_TIMEOUT)
-        .exceptionally(failure -> {
-          throw ChangeFailures.outcomeUnknown();
-        })
-        .thenAccept(response -> requireSuccess(new String(response, UTF_8)));
+    var response =
+        peers.request(leader, Peers.Topic.MEMBERSHIP, request.getBytes(UTF_8), CHANGE_TIMEOUT);
+    requireSuccess(new String(awaitOrUnknown(response), UTF_8));
+  }
+
+  /** Waits for a step whose failure leaves it open whether the change was applied. */
+  private static <T> T awaitOrUnknown(CompletableFuture<T> step) {
+    try {
+      return step.join();
+    } catch (RuntimeException _) {
+      throw ChangeFailures.outcomeUnknown();
+    }
   }
 
   private CompletableFuture<String> serve(String request) {

@@ -4,7 +4,6 @@ import static java.util.concurrent.CompletableFuture.completedFuture;
 import static java.util.concurrent.CompletableFuture.failedFuture;
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -20,9 +19,9 @@ import dev.muster.store.replicated.UnavailableException;
 import dev.muster.store.replicated.UnavailableException.Outcome;
 import dev.muster.store.replicated.peer.MemoryPeers;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.function.Executable;
 
 /** Checks that a two-step request never reports "not done" once its first step has committed. */
 class ForwardingMembershipTest {
@@ -36,29 +35,31 @@ class ForwardingMembershipTest {
   @Test
   void aReplacementThatLosesItsLeaderAfterThePromotionIsIncomplete() {
     assertOutcomeUnknown(
-        failing(ChangeType.REMOVE, ChangeFailures.notApplied()).replace("n2", "n4"));
+        () -> failing(ChangeType.REMOVE, ChangeFailures.notApplied()).replace("n2", "n4"));
   }
 
   @Test
   void aReplacementWhoseRemovalIsRejectedIsIncomplete() {
     RuntimeException rejected = ChangeFailures.inProgress();
-    String message = assertOutcomeUnknown(failing(ChangeType.REMOVE, rejected).replace("n2", "n4"));
+    String message =
+        assertOutcomeUnknown(() -> failing(ChangeType.REMOVE, rejected).replace("n2", "n4"));
     assertTrue(message.contains(rejected.getMessage()), message);
   }
 
   @Test
   void aReplacementIsCompleteIfAnotherRequestRemovedTheVoter() {
     var gone = new MembershipException(Reason.UNKNOWN_MEMBER, "n2 is not a member.");
-    assertDoesNotThrow(failing(ChangeType.REMOVE, gone).replace("n2", "n4")::join);
+    assertDoesNotThrow(() -> failing(ChangeType.REMOVE, gone).replace("n2", "n4"));
   }
 
   @Test
   void aReplacementWhosePromotionIsRejectedStaysRejected() {
-    var request =
-        failing(ChangeType.PROMOTE_REPLACEMENT, ChangeFailures.inProgress()).replace("n2", "n4");
+    Executable request =
+        () ->
+            failing(ChangeType.PROMOTE_REPLACEMENT, ChangeFailures.inProgress())
+                .replace("n2", "n4");
     assertEquals(
-        Reason.CHANGE_IN_PROGRESS,
-        assertInstanceOf(MembershipException.class, failureOf(request)).reason());
+        Reason.CHANGE_IN_PROGRESS, assertThrows(MembershipException.class, request).reason());
   }
 
   @Test
@@ -70,7 +71,7 @@ class ForwardingMembershipTest {
             return failedFuture(new UnavailableException(Outcome.NOT_DONE, "No leader."));
           }
         };
-    assertOutcomeUnknown(
+    assertOutcomeUnknown(() ->
         new ForwardingMembership(leaderless, leader(), change -> completedFuture(null))
             .transferLeadership("n2"));
   }
@@ -86,13 +87,9 @@ class ForwardingMembershipTest {
     return new MemoryPeers(local.status().node());
   }
 
-  private static String assertOutcomeUnknown(CompletableFuture<?> request) {
-    var failure = assertInstanceOf(UnavailableException.class, failureOf(request));
+  private static String assertOutcomeUnknown(Executable request) {
+    var failure = assertThrows(UnavailableException.class, request);
     assertEquals(Outcome.UNKNOWN, failure.outcome());
     return failure.getMessage();
-  }
-
-  private static Throwable failureOf(CompletableFuture<?> request) {
-    return assertThrows(CompletionException.class, request::join).getCause();
   }
 }
