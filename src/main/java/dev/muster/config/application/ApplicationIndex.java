@@ -14,7 +14,6 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeSet;
@@ -172,7 +171,8 @@ public final class ApplicationIndex {
 
   /** Returns the entries that read an item of a write, or would if it existed, sorted by name. */
   Stream<IndexedApplication> affectedBy(Footprint write) {
-    return data.scanned().affectedBy(write).stream().map(entries::get).filter(Objects::nonNull);
+    return data.scanned().affectedBy(write).stream()
+        .flatMap(name -> Stream.ofNullable(entries.get(name)));
   }
 
   /** Returns the names of the services that have instances. */
