@@ -11,6 +11,7 @@ import dev.muster.config.transfer.archive.ImportOptions;
 import dev.muster.config.validation.Finding;
 import dev.muster.config.validation.Validation;
 import dev.muster.config.validation.Validation.SchemaFile;
+import dev.muster.store.core.Bytes;
 import java.io.IOException;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
@@ -73,7 +74,8 @@ public final class ValidateCommand implements Callable<Integer> {
     List<SchemaFile> schemaFiles = new ArrayList<>();
     for (var schema : schemas.entrySet()) {
       Path file = schema.getValue();
-      schemaFiles.add(new SchemaFile(schema.getKey(), file.toString(), Files.readAllBytes(file)));
+      schemaFiles.add(
+          new SchemaFile(schema.getKey(), file.toString(), Bytes.wrap(Files.readAllBytes(file))));
     }
     Validation.Report report = Validation.run(bundle, schemaFiles, secrets, variables);
     print(report);

@@ -36,10 +36,10 @@ final class ScratchNamespace {
   }
 
   /** Sets the schema of an item or, if the target ends with a slash, of a folder. */
-  void putSchema(String target, byte[] json) {
+  void putSchema(String target, Bytes json) {
     putNode(
         Schemas.path(NAME, target.replaceFirst("/$", "")),
-        Bytes.wrap(json),
+        json,
         Schemas.attributes(target.endsWith("/") ? Scope.PREFIX : Scope.ITEM, true));
   }
 

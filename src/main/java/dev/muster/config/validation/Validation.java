@@ -23,6 +23,7 @@ import dev.muster.config.transfer.BundleChanges;
 import dev.muster.config.transfer.InvalidFiles;
 import dev.muster.format.FormatException;
 import dev.muster.format.schema.SchemaCheck;
+import dev.muster.store.core.Bytes;
 import dev.muster.store.core.Node;
 import dev.muster.store.core.State;
 import java.util.ArrayList;
@@ -47,7 +48,7 @@ public final class Validation {
   private static final String NAMESPACE = ScratchNamespace.NAME;
 
   /** A JSON Schema for an item or, if the target ends with a slash, for a folder's items. */
-  public record SchemaFile(String target, String file, byte[] json) {}
+  public record SchemaFile(String target, String file, Bytes json) {}
 
   /**
    * What a run has found.
@@ -95,7 +96,7 @@ public final class Validation {
 
   private void addSchema(SchemaFile schema) {
     try {
-      SchemaCheck.compile(schema.json);
+      SchemaCheck.compile(schema.json.array());
       scratch.putSchema(schema.target, schema.json);
     } catch (FormatException invalid) {
       invalid
@@ -109,8 +110,9 @@ public final class Validation {
     String target = schema.target;
     if (bundle.items().keySet().stream()
         .noneMatch(item -> target.endsWith("/") ? item.startsWith(target) : item.equals(target))) {
-      String message = "The directory has no '%s'. A folder's name must end with a slash.";
-      errors.add(new Finding(schema.file, 0, message.formatted(target)));
+      String message =
+          "The directory has no '%s'. A folder's name must end with a slash.".formatted(target);
+      errors.add(new Finding(schema.file, 0, message));
     }
   }
 
