@@ -37,7 +37,7 @@ final class DeriveRegionBacklogs implements Migration {
   }
 
   private static Command.@Nullable Transact migrate(State state, Bridge bridge) {
-    Path path = FollowRecord.ALL.child(FollowedServers.target(state, bridge).recordId());
+    Path path = FollowRecord.ALL.child(FollowedServers.recordId(bridge));
     Node record = state.tree().find(path);
     Node stored = record == null ? null : record.child(PROGRESS);
     if (record == null || stored == null || Backlog.find(record, PROGRESS) != null) {

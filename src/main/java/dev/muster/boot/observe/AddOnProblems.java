@@ -64,7 +64,7 @@ record AddOnProblems(ReplicatedStore store, RegionLag lag) implements Finding.Ad
   }
 
   private static boolean followsRegion(Bridge bridge) {
-    return FollowedServers.follows(bridge) && FollowedServers.region(bridge.settings()) != null;
+    return FollowedServers.followsRegion(bridge);
   }
 
   private void addAuthorities(String namespace, String user, String pem, List<Finding> found) {

@@ -1,7 +1,7 @@
 package dev.muster.bridge.consul;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.muster.bridge.follow.RemoteKeys;
+import dev.muster.bridge.follow.ServerKeys;
 import dev.muster.bridge.remote.RevealedSecrets;
 import dev.muster.compat.consul.kv.KeyEdit;
 import dev.muster.compat.consul.kv.KeyNames;
@@ -23,7 +23,7 @@ import java.util.Set;
  * Reads the keys of Consul's KV store. Each prefix is read in one request, and so is a single
  * snapshot. A later change shows in the prefix's index, which can be read without the values.
  */
-public final class ConsulKeys implements RemoteKeys {
+public final class ConsulKeys implements ServerKeys {
   private static final String INDEX = "X-Consul-Index";
   private static final String NAMES = "keys&separator=/";
 

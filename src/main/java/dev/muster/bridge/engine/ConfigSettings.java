@@ -36,6 +36,10 @@ public record ConfigSettings(
     this(prefixes, intervalSeconds, rollout, null, null, null);
   }
 
+  public boolean selects(String key) {
+    return prefixes.isEmpty() || prefixes.stream().anyMatch(key::startsWith);
+  }
+
   public boolean allowsOvertaking() {
     return Boolean.TRUE.equals(overtaking);
   }

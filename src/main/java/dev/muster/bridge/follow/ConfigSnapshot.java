@@ -105,7 +105,7 @@ public record ConfigSnapshot(
   }
 
   /** Returns the changes that give a namespace of the follower these items. */
-  public RemoteKeys.Listing toListing(State state, String namespace) {
+  RemoteKeys.Listing toListing(State state, String namespace) {
     List<ItemChange> changes = new ArrayList<>();
     List<KeyProblem> withheld = new ArrayList<>();
     for (SnapshotItem item : items) {
@@ -122,7 +122,7 @@ public record ConfigSnapshot(
         changes.add(new ItemChange(item.name, ItemEdits.DELETE));
       }
     }
-    return new RemoteKeys.Listing(changes, withheld, Set.of(), false, Map.of(), this);
+    return new RemoteKeys.Listing(changes, withheld, Set.of(), false, Map.of());
   }
 
   /** Returns the revision of the latest change to any of the items, or 0 if there are none. */

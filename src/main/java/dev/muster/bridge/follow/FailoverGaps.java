@@ -153,7 +153,7 @@ public record FailoverGaps(State state, Bridge bridge) {
   private StandbyRecord.@Nullable Report report() {
     StandbyRecord.Report report = record().report();
     return report != null
-            && report.recordId().equals(FollowedServers.target(state, bridge).recordId())
+            && report.recordId().equals(FollowedServers.recordId(bridge))
         ? report
         : null;
   }

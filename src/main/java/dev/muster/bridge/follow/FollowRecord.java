@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>The node {@code /muster/followed/{id}} has three kinds of children. {@code result} holds the
  * {@link SyncResult}. Each write of {@code trigger} asks the leader to sync. Every other child is
- * the mark of a followed item, and holds the {@link FollowPlan#version} at which the item last
+ * the mark of a followed item, and holds the {@link LocalEdits#version} at which the item last
  * matched its key.
  *
  * <p>A bridge to another region also has marks for schemas, the {@link RegionProgress} in {@code

@@ -131,12 +131,14 @@ public final class FollowScheduler implements LeaderTask {
     private final Follower follower;
     private final JobSupervisor supervisor;
     private final long intervalMillis;
+    private final boolean isRegion;
     private long startedMillis = Long.MIN_VALUE / 2;
     private long startedTrigger;
     private volatile boolean running;
 
     Schedule(Bridge bridge, FollowPlan.Target target) {
       this.target = target;
+      this.isRegion = FollowedServers.followsRegion(bridge);
       this.supervisor =
           new JobSupervisor(
               store, term, "the configuration sync of " + bridge.path(), bridge.revision());
@@ -174,7 +176,7 @@ public final class FollowScheduler implements LeaderTask {
      */
     private long trigger(State state) {
       long requested = FollowRecord.find(state, target.recordId()).trigger();
-      if (target.region() == null) {
+      if (!isRegion) {
         return requested;
       }
       Node items = state.tree().find(NamespaceNodes.configs(target.namespace()));

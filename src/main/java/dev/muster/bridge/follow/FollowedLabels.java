@@ -27,7 +27,7 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Copies a region's Spring labels, and reads the files only of those that have changed. Blocks. */
-record FollowedLabels(ReplicatedStore store, Secrets secrets, String namespace, RemoteKeys keys) {
+record FollowedLabels(ReplicatedStore store, Secrets secrets, String namespace, RegionKeys keys) {
   /** As many as a source can have. */
   private static final int LABELS_MAX = 1_000;
 

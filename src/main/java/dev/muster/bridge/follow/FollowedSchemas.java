@@ -36,7 +36,7 @@ import org.pcollections.TreePMap;
  * published here, as it did in the followed region.
  */
 record FollowedSchemas(
-    ReplicatedStore store, Secrets secrets, FollowPlan.Target target, RemoteKeys keys) {
+    ReplicatedStore store, Secrets secrets, FollowPlan.Target target) {
   /** Writes and deletes the schemas that differ, and returns those that stay different. Blocks. */
   List<KeyProblem> sync(ConfigSnapshot snapshot, boolean isForced) {
     State state = store.local();
@@ -58,7 +58,7 @@ record FollowedSchemas(
         problem = local == null ? null : write(record, name, null, revision);
         problem =
             problem != null ? problem : "It waits for '" + older + "', which is older than it.";
-      } else if (remote == null && (local == null || !keys.selects(selectedName(local)))) {
+      } else if (remote == null && (local == null || !target.config().selects(selectedName(local)))) {
         Follower.write(store, List.of(record.deleteSchemaMark(name)));
       } else if (remote != null && local != null && matches(local, remote)) {
         if (!isAtMark) {

@@ -5,6 +5,7 @@ import dev.muster.bridge.engine.BridgeSettings;
 import dev.muster.bridge.engine.ConfigSettings;
 import dev.muster.store.core.State;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** Finds out whether and where a stored bridge follows configuration. */
@@ -16,15 +17,25 @@ public final class FollowedServers {
     return bridge.settings().config() != null && !bridge.definition().deleted();
   }
 
+  /** Returns whether the bridge {@link #follows}, and its server is another region. */
+  public static boolean followsRegion(Bridge bridge) {
+    return follows(bridge) && region(bridge.settings()) != null;
+  }
+
+  /** Returns the id of the bridge's {@link FollowRecord}, which changes with its server. */
+  public static String recordId(Bridge bridge) {
+    return bridge.definition().id() + "-" + bridge.definition().target().generation();
+  }
+
+  /** Returns the target of a bridge that {@link #follows}. */
   public static FollowPlan.Target target(State state, Bridge bridge) {
-    Bridge.Definition definition = bridge.definition();
     return new FollowPlan.Target(
         bridge.namespace(),
         bridge.name(),
-        definition.id() + "-" + definition.target().generation(),
+        recordId(bridge),
         bridge.revision(),
         bridge.settings().exports() && !bridge.isRestored(state),
-        region(bridge.settings()));
+        Objects.requireNonNull(bridge.settings().config()));
   }
 
   /** Returns what a bridge follows in another region, or null if it follows no region. */
@@ -35,7 +46,7 @@ public final class FollowedServers {
   /** Returns the targets of those bridges that follow another region. */
   static List<FollowPlan.Target> regions(State state, List<Bridge> bridges) {
     return bridges.stream()
-        .filter(bridge -> follows(bridge) && region(bridge.settings()) != null)
+        .filter(FollowedServers::followsRegion)
         .map(bridge -> target(state, bridge))
         .toList();
   }
@@ -43,7 +54,7 @@ public final class FollowedServers {
   /** Returns the status of a bridge's configuration, or null if it follows none. */
   public static @Nullable FollowStatus status(State state, Bridge bridge) {
     return follows(bridge)
-        ? FollowRecord.find(state, target(state, bridge).recordId()).status(bridge.revision())
+        ? FollowRecord.find(state, recordId(bridge)).status(bridge.revision())
         : null;
   }
 }

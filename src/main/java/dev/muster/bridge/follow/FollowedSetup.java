@@ -58,7 +58,7 @@ final class FollowedSetup {
     }
     gaps.addAll(setup.gaps());
     SetupAccess access = Objects.requireNonNullElse(setup.access(), SetupAccess.NONE);
-    if (target.followsAccess()) {
+    if (target.config().followsAccess()) {
       FailoverGap.attempt(gaps, FailoverGap.ACCESS, "", () -> followAccess(setup, access));
     }
     RoleChanges.demoteIfReplaced(store, target, setup);
@@ -110,7 +110,7 @@ final class FollowedSetup {
             StandbyRecord.DORMANT,
             new StandbyRecord.Dormant(
                 target.recordId(),
-                target.followsAccess(),
+                target.config().followsAccess(),
                 new TreeMap<>(setup.settings()),
                 webhooks,
                 credentials)));
@@ -148,7 +148,7 @@ final class FollowedSetup {
    *
    * @param isSynced whether the items are the primary's, and so those of its current commit
    */
-  void afterItems(RemoteKeys keys, boolean isSynced) {
+  void afterItems(RegionKeys keys, boolean isSynced) {
     NamespaceSetup setup = snapshot.setup();
     if (setup == null || !isResponsible()) {
       return;
@@ -176,8 +176,8 @@ final class FollowedSetup {
     Follower.writeIfAny(store, changes);
   }
 
-  private void followLabels(RemoteKeys keys, NamespaceSetup setup) {
-    if (target.followsLabels()) {
+  private void followLabels(RegionKeys keys, NamespaceSetup setup) {
+    if (target.config().followsLabels()) {
       var labels = new FollowedLabels(store, secrets, namespace, keys);
       FailoverGap.attempt(gaps, FailoverGap.LABEL, "", () -> labels.sync(setup.labels(), gaps));
     } else if (!setup.labels().isEmpty()

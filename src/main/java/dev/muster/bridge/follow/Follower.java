@@ -124,16 +124,22 @@ public final class Follower {
       }
       RemoteKeys keys = remote;
       long readMillis = lag.nowMillis();
-      if (isMusterUnchanged && !Heap.FETCHES.call(keys::hasChanged)) {
-        confirmIfSynced(record.result().status(), readMillis);
-      } else if (target.region() == null) {
-        Heap.FETCHES.run(() -> sync(keys, record, revision));
-        syncedMillis = nowMillis;
-      } else {
-        FollowStatus status =
-            Heap.FETCHES.call(() -> regionSync.run(keys, record.forcedRevision()));
-        confirmIfSynced(status, readMillis);
-        save(record, new SyncResult(status, revision, ""));
+      boolean isDue = !isMusterUnchanged || Heap.FETCHES.call(keys::hasChanged);
+      switch (keys) {
+        case ServerKeys server -> {
+          if (isDue) {
+            Heap.FETCHES.run(() -> sync(server, record, revision));
+          }
+        }
+        case RegionKeys region when isDue -> {
+          FollowStatus status =
+              Heap.FETCHES.call(() -> regionSync.run(region, record.forcedRevision()));
+          confirmIfSynced(status, readMillis);
+          save(record, new SyncResult(status, revision, ""));
+        }
+        case RegionKeys _ -> confirmIfSynced(record.result().status(), readMillis);
+      }
+      if (isDue) {
         syncedMillis = nowMillis;
       }
       syncedInputs = inputs;
@@ -148,7 +154,7 @@ public final class Follower {
   }
 
   private void confirmIfSynced(FollowStatus status, long readMillis) {
-    if (target.region() != null && status.state() == FollowState.SYNCED) {
+    if (status.state() == FollowState.SYNCED) {
       lag.confirm(target, readMillis);
     }
   }
@@ -171,7 +177,7 @@ public final class Follower {
         state.tree().subtreeRevision(Schemas.path(namespace)),
         state.tree().subtreeRevision(ChangeRequest.path(namespace)),
         Rollouts.lastChanged(state, namespace),
-        target.followsAccess() ? state.tree().subtreeRevision(Roles.PATH) : 0);
+        target.config().followsAccess() ? state.tree().subtreeRevision(Roles.PATH) : 0);
   }
 
   /**
@@ -180,16 +186,16 @@ public final class Follower {
    * <p>The sync stops at a batch that is blocked or needs a review. A bridge has at most one open
    * change request, so later batches wait until that request is published.
    */
-  private void sync(RemoteKeys keys, FollowRecord record, long revision) {
+  private void sync(ServerKeys keys, FollowRecord record, long revision) {
     var requests = new ChangeRequests(store, secrets);
     var pipeline = new ChangePipeline(requests);
     State before = store.local();
     RemoteKeys.Listing listing =
         target.exports()
-            ? keys.mergeAndList(before, namespace, FollowPlan.edits(pipeline, before, target))
+            ? keys.mergeAndList(before, namespace, LocalEdits.ofServer(before, target)::isEdited)
             : keys.list(before, namespace);
     State state = store.local();
-    var plan = FollowPlan.of(pipeline, state, target, keys, listing, record.forcedRevision());
+    var plan = new ServerPlan(pipeline, state, target, keys, listing, record.forcedRevision());
     writeMarks(store, record, plan);
     Long requestNumber = record.result().status().request();
     ChangeRequest request =
@@ -197,7 +203,7 @@ public final class Follower {
     int published = 0;
     for (List<Step> batch : plan.batches()) {
       Submission submission = plan.submission(batch, requestNumber == null ? 0 : requestNumber);
-      String proposal = submission.opensRequest() ? digest(plan, batch) : "";
+      String proposal = submission.opensRequest() ? digest(state, batch) : "";
       if (request != null && proposal.equals(record.result().proposal())) {
         // These changes have been proposed already. If they were rejected, they stay rejected.
         var result = request.resolution() == null ? FollowState.IN_REVIEW : FollowState.REJECTED;
@@ -241,10 +247,11 @@ public final class Follower {
    * request no longer has its contents, so only the digest shows whether a batch has been proposed
    * before.
    */
-  private String digest(FollowPlan plan, List<Step> batch) {
+  private String digest(State state, List<Step> batch) {
+    var edits = LocalEdits.ofServer(state, target);
     var text = new StringBuilder();
     for (Step step : batch) {
-      text.append(step.item()).append('\n').append(plan.version(step.item())).append('\n');
+      text.append(step.item()).append('\n').append(edits.version(step.item())).append('\n');
       ItemVersion after = step.after();
       if (after != null) {
         text.append(step.isSecret() ? salt : "")

@@ -11,7 +11,6 @@ import dev.muster.store.replicated.peer.Peers;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
@@ -48,8 +47,7 @@ public final class RegionLag {
 
   /** Returns the lag, or null if the bridge follows no region or has never been complete. */
   public @Nullable Long millis(State state, Bridge bridge) {
-    List<FollowPlan.Target> region = FollowedServers.regions(state, List.of(bridge));
-    return region.isEmpty() ? null : millis(state, region.get(0));
+    return FollowedServers.followsRegion(bridge) ? millis(state, FollowedServers.target(state, bridge)) : null;
   }
 
   /** Returns the cluster's largest lag, which is infinite if a bridge has never been complete. */
@@ -93,9 +91,9 @@ public final class RegionLag {
     confirmedMillis.merge(key(target), readMillis, Math::max);
   }
 
-  /** Returns the changes that store the latest confirmation as part of another write. */
+  /** Returns the changes that store the latest confirmation, if any, as part of another write. */
   List<Change> put(FollowRecord record, FollowPlan.Target target) {
-    Long confirmed = target.region() == null ? null : confirmedMillis.get(key(target));
+    Long confirmed = confirmedMillis.get(key(target));
     return confirmed == null
         ? List.of()
         : record.putConfirmed(key(target), store.clock().millis() - elapsedMillis(confirmed));
@@ -151,7 +149,7 @@ public final class RegionLag {
 
   /** A confirmation holds for one region and one selection of its items. */
   private static String key(FollowPlan.Target target) {
-    List<String> prefixes = Objects.requireNonNull(target.region()).prefixes();
+    List<String> prefixes = target.config().prefixes();
     return target.recordId() + "-" + FollowRecord.hash(String.join("\n", prefixes));
   }
 }

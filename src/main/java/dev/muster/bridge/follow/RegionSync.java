@@ -77,11 +77,10 @@ final class RegionSync {
    * Reads the other region, writes the schemas and then the items, and returns the status to store.
    * Fails if the region cannot be read, may have lost data, or follows this one.
    */
-  FollowStatus run(RemoteKeys keys, long forcedRevision) {
+  FollowStatus run(RegionKeys keys, long forcedRevision) {
     confirmPublishedRequests();
     long readMillis = lag.nowMillis();
-    RemoteKeys.Listing listing = keys.list(store.local(), namespace);
-    ConfigSnapshot snapshot = Objects.requireNonNull(listing.snapshot());
+    ConfigSnapshot snapshot = keys.snapshot();
     FollowRecord record = FollowRecord.find(store.local(), target.recordId());
     // The namespace remembers the epoch too, because another URL gives the bridge a new record.
     var standby = new StandbyRecord(store.local(), namespace);
@@ -109,7 +108,7 @@ final class RegionSync {
     var setup = new FollowedSetup(store, secrets, target, snapshot);
     setup.beforeItems();
     List<KeyProblem> readable = encryptCopies(snapshot);
-    var schemas = new FollowedSchemas(store, secrets, target, keys);
+    var schemas = new FollowedSchemas(store, secrets, target);
     boolean isForced = forcedRevision != 0;
     List<KeyProblem> waiting = schemas.sync(snapshot, isForced);
     Supplier<List<KeyProblem>> problems =
@@ -119,7 +118,7 @@ final class RegionSync {
                     (waiting.isEmpty() ? waiting : schemas.sync(snapshot, isForced)).stream())
                 .toList();
     FollowStatus status =
-        new Pass(keys, listing, snapshot, forcedRevision).run(problems, readMillis);
+        new Pass(snapshot, forcedRevision).run(problems, readMillis);
     setup.afterItems(keys, status.state() == FollowState.SYNCED);
     return status;
   }
@@ -130,17 +129,15 @@ final class RegionSync {
    */
   private List<KeyProblem> encryptCopies(ConfigSnapshot snapshot) {
     State state = store.local();
-    Set<String> followed = FollowRecord.find(state, target.recordId()).marks().keySet();
-    var isEdited =
-        FollowPlan.edits(new ChangePipeline(new ChangeRequests(store, secrets)), state, target);
+    var edits = LocalEdits.ofRegion(state, target);
     List<KeyProblem> problems = new ArrayList<>();
     for (var item : snapshot.items()) {
       String name = item.name();
       if (item.secret()
-          && followed.contains(name)
+          && edits.marks().containsKey(name)
           && SecretCopies.isReadable(state, namespace, name)) {
         // With the bridge as the author, an edit in this region would no longer count as one.
-        String author = isEdited.test(name) ? "" : target.author();
+        String author = edits.isEdited(name) ? "" : target.author();
         try {
           new SecretCopies(store, secrets).encrypt(state, namespace, name, author);
         } catch (RuntimeException failure) {
@@ -187,14 +184,13 @@ final class RegionSync {
     private final Backlog before = update(state).applyTo(record.backlog());
     private final ConfigSnapshot snapshot;
     private final boolean isForced;
-    private final FollowPlan plan;
+    private final RegionPlan plan;
     private final Set<String> unavailable;
 
     /** The edits of the items that differ, which fail if an item is written in the meantime. */
     private final Map<String, ItemChange> changes = new HashMap<>();
 
-    Pass(
-        RemoteKeys keys, RemoteKeys.Listing listing, ConfigSnapshot snapshot, long forcedRevision) {
+    Pass(ConfigSnapshot snapshot, long forcedRevision) {
       this.snapshot = snapshot;
       this.isForced = forcedRevision != 0;
       // A rollout would block its items, and so hide whether they still differ.
@@ -204,7 +200,7 @@ final class RegionSync {
               .toList();
       State planned = rollouts.isEmpty() ? state : Preview.apply(state, rollouts).state();
       var pipeline = new ChangePipeline(new ChangeRequests(store, secrets));
-      this.plan = FollowPlan.of(pipeline, planned, target, keys, listing, forcedRevision);
+      this.plan = new RegionPlan(pipeline, planned, target, snapshot, forcedRevision);
       this.unavailable = Set.copyOf(plan.problemItems());
       plan.whole().pinnedChanges().steps().forEach(step -> changes.put(step.item(), step.change()));
     }
@@ -333,7 +329,7 @@ final class RegionSync {
 
     @Override
     public Publication publication(List<GitCommit> commits) {
-      return target.publication();
+      return RegionPlan.SOURCE.publication(target);
     }
 
     /** An empty standby has no earlier content to protect, and is of no use until it is filled. */
@@ -343,12 +339,16 @@ final class RegionSync {
       boolean isFirstCopy =
           record.progress().submittedRevision() == 0
               && (items == null || Configs.count(items) == 0);
-      return isFirstCopy ? null : DefaultRollout.resolve(at, namespace, target.canary());
+      if (isFirstCopy) {
+        return null;
+      }
+      var own = target.config().rollout();
+      return DefaultRollout.resolve(at, namespace, own == null ? null : own.toPlan("rollout"));
     }
 
     @Override
     public boolean usesDefaultRollout() {
-      return target.canary() == null;
+      return target.config().rollout() == null;
     }
 
     /** Without a review or canary nothing waits, and one change keeps the order of all writes. */
@@ -360,7 +360,7 @@ final class RegionSync {
 
     @Override
     public boolean allowsOvertaking() {
-      return target.region() != null && target.region().allowsOvertaking();
+      return target.config().allowsOvertaking();
     }
 
     @Override

@@ -144,7 +144,7 @@ public class RoleChanges {
                 follow.progress().epoch(),
                 follow.progress().completeRevision(),
                 own)));
-    if (target.followsAccess()) {
+    if (target.config().followsAccess()) {
       changes.addAll(record.putTexts(StandbyRecord.INHERITED, record.accessMarks().tokens()));
       changes.addAll(record.putTexts(StandbyRecord.INHERITED_ROLES, record.accessMarks().roles()));
       changes.addAll(record.delete(StandbyRecord.ACCESS));
@@ -182,7 +182,7 @@ public class RoleChanges {
                 record.namespace(),
                 copy,
                 dormant.credentials(),
-                target.followsLabels(),
+                target.config().followsLabels(),
                 behind);
     List<Change> changes = new ArrayList<>();
     changes.add(

@@ -155,7 +155,7 @@ public record SnapshotReader(State state, String namespace, List<String> prefixe
   private List<String> upstream() {
     SortedSet<String> ids = new TreeSet<>();
     for (FollowPlan.Target target : FollowedServers.regions(state, Bridge.list(state, namespace))) {
-      if (overlaps(Objects.requireNonNull(target.region()))) {
+      if (overlaps(target.config())) {
         ids.add(target.recordId());
         ids.addAll(FollowRecord.find(state, target.recordId()).progress().upstream());
       }
@@ -164,7 +164,7 @@ public record SnapshotReader(State state, String namespace, List<String> prefixe
   }
 
   private boolean overlaps(ConfigSettings other) {
-    return prefixes.stream().anyMatch(own -> ConfigSnapshot.selects(other.prefixes(), own))
+    return prefixes.stream().anyMatch(other::selects)
         || other.prefixes().stream().anyMatch(theirs -> ConfigSnapshot.selects(prefixes, theirs));
   }
 

@@ -86,7 +86,7 @@ record StandbyRecord(State state, String namespace) {
     Dormant dormant = dormant();
     return dormant != null
             && dormant.recordId.equals(target.recordId())
-            && (!dormant.hasConsent || target.followsAccess())
+            && (!dormant.hasConsent || target.config().followsAccess())
         ? dormant
         : null;
   }
@@ -204,7 +204,7 @@ record StandbyRecord(State state, String namespace) {
    */
   FollowPlan.@Nullable Target follower() {
     return FollowedServers.regions(state, Bridge.list(state, namespace)).stream()
-        .filter(FollowPlan.Target::followsWholeRegion)
+        .filter(target -> target.config().prefixes().isEmpty())
         .findFirst()
         .orElse(null);
   }

@@ -18,7 +18,6 @@ import dev.muster.store.namespace.StandbyNodes;
 import dev.muster.store.replicated.ReplicatedStore;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -32,7 +31,7 @@ final class StandbyUpkeep {
   private final FollowScheduler.Connector connector;
   private final String namespace;
 
-  private @Nullable RemoteKeys remote;
+  private @Nullable RegionKeys remote;
   private long remoteRevision;
 
   /** The revisions of this region's items and of its record at the last successful read. */
@@ -77,7 +76,7 @@ final class StandbyUpkeep {
     return Bridge.list(state, namespace).stream()
         .filter(bridge -> !bridge.definition().deleted() && bridge.settings().config() == null)
         .filter(
-            bridge -> FollowedServers.target(state, bridge).recordId().equals(promoted.recordId()))
+            bridge -> FollowedServers.recordId(bridge).equals(promoted.recordId()))
         .findFirst()
         .orElse(null);
   }
@@ -85,7 +84,7 @@ final class StandbyUpkeep {
   private void cleanUp() {
     var record = new StandbyRecord(store.local(), namespace);
     FollowPlan.Target follower = record.isOrphan() ? null : record.follower();
-    if (record.has(StandbyRecord.ACCESS) && (follower == null || !follower.followsAccess())) {
+    if (record.has(StandbyRecord.ACCESS) && (follower == null || !follower.config().followsAccess())) {
       new FollowedAccess(record.state(), namespace).withdraw(unlessChanged(record));
       return;
     }
@@ -116,11 +115,11 @@ final class StandbyUpkeep {
   private OldPrimary watch(StandbyRecord record, Bridge bridge, StandbyRecord.Promoted promoted) {
     State state = record.state();
     if (remote == null || remoteRevision != bridge.revision()) {
-      remote = connector.keys(state, bridge);
+      remote = (RegionKeys) connector.keys(state, bridge);
       remoteRevision = bridge.revision();
       comparedRevisions = List.of();
     }
-    RemoteKeys keys = remote;
+    RegionKeys keys = remote;
     OldPrimary last = record.oldPrimary();
     List<Long> revisions =
         List.of(
@@ -129,7 +128,7 @@ final class StandbyUpkeep {
     if (last != null && revisions.equals(comparedRevisions) && !keys.hasChanged()) {
       return last;
     }
-    ConfigSnapshot snapshot = Objects.requireNonNull(keys.list(state, namespace).snapshot());
+    ConfigSnapshot snapshot = keys.snapshot();
     OldPrimaryState found = announce(keys, snapshot, bridge.isRestored(state), promoted);
     comparedRevisions = revisions;
     long followed = snapshot.epoch().equals(promoted.epoch()) ? promoted.revision() : 0;
@@ -149,7 +148,7 @@ final class StandbyUpkeep {
    * @param isRestored whether the promotion is from a backup, and so may have been reversed since
    */
   private static OldPrimaryState announce(
-      RemoteKeys keys,
+      RegionKeys keys,
       ConfigSnapshot snapshot,
       boolean isRestored,
       StandbyRecord.Promoted promoted) {

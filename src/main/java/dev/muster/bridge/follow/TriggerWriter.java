@@ -48,7 +48,7 @@ public class TriggerWriter {
           "Bridge '" + key.name() + "' does not follow any configuration.");
     }
     FollowRecord record =
-        FollowRecord.find(state, FollowedServers.target(state, bridge).recordId());
+        FollowRecord.find(state, FollowedServers.recordId(bridge));
     return new WriteDecision.Submit<>(
         new Command.Transact(List.of(bridge.definitionUnchanged()), record.putTrigger(force)),
         Reply.Done::revision);

@@ -3,17 +3,15 @@ package dev.muster.bridge.muster;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import dev.muster.bridge.engine.RemoteRegistry.Listing;
 import dev.muster.bridge.follow.ConfigSnapshot;
 import dev.muster.bridge.follow.NamespaceSetup;
-import dev.muster.bridge.follow.RemoteKeys;
+import dev.muster.bridge.follow.RegionKeys;
 import dev.muster.outbound.RemoteResponse;
 import dev.muster.outbound.RemoteServer;
-import dev.muster.store.core.State;
 import java.util.List;
 
 /** Reads the configuration of a namespace in another region, as one {@link ConfigSnapshot}. */
-final class MusterKeys implements RemoteKeys {
+final class MusterKeys implements RegionKeys {
   private static final ObjectMapper JSON =
       new ObjectMapper().disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES);
 
@@ -31,7 +29,7 @@ final class MusterKeys implements RemoteKeys {
     this.wantsAccess = wantsAccess;
   }
 
-  private RemoteResponse snapshot(boolean versionOnly) {
+  private RemoteResponse request(boolean versionOnly) {
     String query =
         prefixes.isEmpty()
             ? "/standby?access=" + wantsAccess
@@ -46,8 +44,8 @@ final class MusterKeys implements RemoteKeys {
   }
 
   @Override
-  public Listing list(State state, String namespace) {
-    RemoteResponse response = snapshot(false);
+  public ConfigSnapshot snapshot() {
+    RemoteResponse response = request(false);
     if (response.status() == 400) {
       throw response.failure(
           "HTTP 400: a prefix is invalid, or the items exceed a snapshot's limits");
@@ -55,7 +53,7 @@ final class MusterKeys implements RemoteKeys {
     // A response that lacks one of these must not look like an empty namespace.
     List.of("/items", "/schemas", "/upstream", "/epoch").forEach(response::json);
     version = response.json("/version").asText();
-    return read(response, ConfigSnapshot.class).toListing(state, namespace);
+    return read(response, ConfigSnapshot.class);
   }
 
   private static <T> T read(RemoteResponse response, Class<T> type) {
@@ -68,7 +66,7 @@ final class MusterKeys implements RemoteKeys {
 
   @Override
   public boolean hasChanged() {
-    return !snapshot(true).json("/version").asText().equals(version);
+    return !request(true).json("/version").asText().equals(version);
   }
 
   @Override
@@ -86,16 +84,5 @@ final class MusterKeys implements RemoteKeys {
   public void announcePromotion(String id) {
     String body = JSON.createObjectNode().put("promotion", id).toString();
     server.send("PUT", namespacePath + "/region/superseded", body).requireSuccess();
-  }
-
-  @Override
-  public boolean selects(String item) {
-    return ConfigSnapshot.selects(prefixes, item);
-  }
-
-  /** A snapshot is refused if a permission would hide an item, so a missing item does not exist. */
-  @Override
-  public boolean isDeleted(String item) {
-    return true;
   }
 }

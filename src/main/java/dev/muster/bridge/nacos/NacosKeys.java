@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.muster.bridge.follow.KeyProblem;
-import dev.muster.bridge.follow.RemoteKeys;
+import dev.muster.bridge.follow.ServerKeys;
 import dev.muster.bridge.remote.RevealedSecrets;
 import dev.muster.config.item.Configs;
 import dev.muster.config.transfer.Bundle;
@@ -36,7 +36,7 @@ import java.util.stream.IntStream;
  * sending Nacos the hashes of the contents, as its own clients do. The pages of v3 have the hashes
  * but no contents, so they are read again and compared.
  */
-public final class NacosKeys implements RemoteKeys, DubboMappings.Nacos {
+public final class NacosKeys implements ServerKeys, DubboMappings.Nacos {
   private static final int PAGE_SIZE = 200;
   private static final int HASHES_PER_POLL_MAX = 1_000;
   private static final int LIST_ATTEMPTS_MAX = 3;

@@ -129,20 +129,10 @@ public class BridgePreviewService {
         return Versioned.at(
             state.revision(), new BridgePreview(instances, problems, List.of(), null));
       }
-      FollowPlan.Target target =
-          stored != null && stored.settings().hasSameRemote(settings)
-              ? FollowedServers.target(state, stored)
-              : new FollowPlan.Target(
-                  key.namespace(), key.name(), "none", 0, false, FollowedServers.region(settings));
+      String recordId = stored != null && stored.settings().hasSameRemote(settings) ? FollowedServers.recordId(stored) : "none";
+      var target = new FollowPlan.Target(key.namespace(), key.name(), recordId, 0, false, settings.config());
       RemoteKeys keys = connector.keys(settings, credential);
-      var plan =
-          FollowPlan.of(
-              pipeline,
-              state,
-              target,
-              keys,
-              keys.list(state, key.namespace()),
-              force ? Long.MAX_VALUE : 0);
+      var plan = FollowPlan.read(pipeline, state, target, keys, force ? Long.MAX_VALUE : 0);
       List<KeyChange> changes =
           plan.steps().stream()
               .limit(CHANGES_MAX)

@@ -85,7 +85,7 @@ public class FailoverService {
 
   private FailoverCheck check(Call call, State state, BridgeKey key) {
     Bridge bridge = key.require(state);
-    if (!FollowedServers.follows(bridge) || FollowedServers.region(bridge.settings()) == null) {
+    if (!FollowedServers.followsRegion(bridge)) {
       throw new MusterException(
           ErrorCode.INAPPLICABLE_CHANGE,
           "Bridge '" + key.name() + "' does not follow the configuration of another region.");

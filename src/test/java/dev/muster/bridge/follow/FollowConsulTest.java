@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.muster.bridge.consul.ConsulKeys;
+import dev.muster.bridge.engine.ConfigSettings;
 import dev.muster.bridge.follow.FollowStatus.FollowState;
 import dev.muster.config.WriteResult;
 import dev.muster.config.change.DirectChanges;
@@ -60,7 +61,7 @@ class FollowConsulTest {
   private static final String NS = "shop";
   private static final Precondition NONE = new Precondition.None();
   private static final FollowPlan.Target TARGET =
-      new FollowPlan.Target(NS, "old", "id", 1, true, null);
+      new FollowPlan.Target(NS, "old", "id", 1, true, new ConfigSettings(List.of(), 1, null));
   private static final ChangeRequests.Actor REVIEWER = new ChangeRequests.Actor("ann", any -> {});
 
   private static ConsulAgent consul;

@@ -93,7 +93,7 @@ class PartialRepliesTest {
     assertTrue(list(keys).isPartial());
   }
 
-  private RemoteKeys.Listing list(RemoteKeys keys) {
+  private RemoteKeys.Listing list(ServerKeys keys) {
     return keys.list(store.local(), "shop");
   }
 }

@@ -29,11 +29,9 @@ import dev.muster.config.secret.Credentials;
 import dev.muster.config.secret.Secrets;
 import dev.muster.config.secret.TestMasterKeys;
 import dev.muster.outbound.RemoteException;
-import dev.muster.service.Listing;
 import dev.muster.service.config.rollout.plan.PlannedRollout;
 import dev.muster.store.core.Bytes;
 import dev.muster.store.core.Node;
-import dev.muster.store.core.State;
 import dev.muster.store.replicated.LocalStore;
 import dev.muster.store.replicated.peer.MemoryPeers;
 import dev.muster.store.replicated.write.Precondition;
@@ -107,7 +105,7 @@ abstract class RegionFixture {
               store,
               secrets,
               target,
-              () -> new Keys(source, target.region().prefixes()),
+              () -> new Keys(source, target.config().prefixes()),
               () -> nowMillis,
               lag);
     }
@@ -207,7 +205,7 @@ abstract class RegionFixture {
   }
 
   /** Reads another region without HTTP. */
-  static final class Keys implements RemoteKeys {
+  static final class Keys implements RegionKeys {
     private final Region region;
     private final List<String> prefixes;
     private String version = "";
@@ -225,10 +223,10 @@ abstract class RegionFixture {
     }
 
     @Override
-    public Listing list(State state, String namespace) {
+    public ConfigSnapshot snapshot() {
       ConfigSnapshot snapshot = reader().read(region.secrets, item -> region.reveals);
       version = snapshot.version();
-      return snapshot.toListing(state, namespace);
+      return snapshot;
     }
 
     @Override
@@ -237,13 +235,13 @@ abstract class RegionFixture {
     }
 
     @Override
-    public boolean selects(String item) {
-      return ConfigSnapshot.selects(prefixes, item);
+    public NamespaceSetup.LabelSnapshot label(String name) {
+      throw new UnsupportedOperationException();
     }
 
     @Override
-    public boolean isDeleted(String item) {
-      return true;
+    public void announcePromotion(String id) {
+      throw new UnsupportedOperationException();
     }
   }
 

@@ -1,8 +1,6 @@
 package dev.muster.bridge.follow;
 
-import dev.muster.bridge.engine.RemoteRegistry.Listing;
 import dev.muster.config.JsonRecords;
-import dev.muster.store.core.State;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -10,7 +8,7 @@ import java.util.function.Supplier;
 /** Reads a whole namespace with its setup from another store, without HTTP. */
 public record SnapshotKeys(
     Supplier<SetupReader> reader, Consumer<String> announcements, AtomicReference<String> version)
-    implements RemoteKeys {
+    implements RegionKeys {
 
   public SnapshotKeys(Supplier<SetupReader> reader, Consumer<String> announcements) {
     this(reader, announcements, new AtomicReference<>(""));
@@ -22,26 +20,16 @@ public record SnapshotKeys(
   }
 
   @Override
-  public Listing list(State state, String namespace) {
+  public ConfigSnapshot snapshot() {
     var snapshot =
         JsonRecords.decode(JsonRecords.encode(reader.get().read()), ConfigSnapshot.class);
     version.set(snapshot.version());
-    return snapshot.toListing(state, namespace);
+    return snapshot;
   }
 
   @Override
   public boolean hasChanged() {
     return !reader.get().versionOnly().version().equals(version.get());
-  }
-
-  @Override
-  public boolean selects(String item) {
-    return true;
-  }
-
-  @Override
-  public boolean isDeleted(String item) {
-    return true;
   }
 
   @Override

@@ -10,7 +10,6 @@ import dev.muster.outbound.OutboundHttp;
 import dev.muster.outbound.OutboundPolicy;
 import dev.muster.outbound.RemoteException;
 import dev.muster.outbound.RemoteServer;
-import dev.muster.store.core.State;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -40,11 +39,11 @@ class MusterKeysTest {
       String url = "http://127.0.0.1:" + server.getAddress().getPort();
       RemoteServer region = RemoteServer.withToken(http, url, "");
       var whole = new MusterKeys(region, "shop", List.of(), false);
-      var failure = assertThrows(RemoteException.class, () -> whole.list(State.EMPTY, "shop"));
+      var failure = assertThrows(RemoteException.class, whole::snapshot);
       assertTrue(failure.getMessage().contains("0.9.0"), failure.getMessage());
 
       var part = new MusterKeys(region, "shop", List.of("cart"), false);
-      assertEquals(List.of(), part.list(State.EMPTY, "shop").changes());
+      assertEquals(List.of(), part.snapshot().items());
     } finally {
       server.stop(0);
     }
