@@ -25,7 +25,7 @@ import java.util.regex.Pattern;
  * <p>Each copy is registered on a catalog node of its own. No agent owns that node, so Consul's
  * anti-entropy does not remove the copy, and no write of the bridge can affect an original.
  */
-final class ConsulRemote implements RemoteRegistry {
+public final class ConsulRemote implements RemoteRegistry {
   private static final Pattern META_KEY = Pattern.compile("(?!consul-)[A-Za-z0-9_-]{1,128}");
   private static final int META_VALUE_BYTES_MAX = 512;
 
@@ -43,7 +43,7 @@ final class ConsulRemote implements RemoteRegistry {
    *
    * @param anonymous whether the bridge has no ACL token
    */
-  ConsulRemote(RemoteServer server, BridgeSettings settings, boolean anonymous) {
+  public ConsulRemote(RemoteServer server, BridgeSettings settings, boolean anonymous) {
     this.server = server;
     this.settings = settings;
     this.catalog = new RemoteCatalog(server, settings, anonymous);

@@ -31,7 +31,7 @@ import java.util.regex.Pattern;
  * an override and the status {@code OUT_OF_SERVICE}. A copy therefore has the earliest possible
  * timestamp and no override, and is only ever {@code UP} or {@code DOWN}.
  */
-final class EurekaRemote implements RemoteRegistry {
+public final class EurekaRemote implements RemoteRegistry {
   private static final long COPY_DIRTY_MILLIS = 1;
 
   /**
@@ -49,7 +49,7 @@ final class EurekaRemote implements RemoteRegistry {
   private final int leaseSeconds;
   private final RemoteApps apps;
 
-  EurekaRemote(RemoteServer server, BridgeSettings settings) {
+  public EurekaRemote(RemoteServer server, BridgeSettings settings) {
     this.server = server;
     this.apps = new RemoteApps(server, EurekaRemote::convert, System::nanoTime);
     this.leaseSeconds = Math.max(3 * RENEWAL_SECONDS, settings.exportRetainSeconds());

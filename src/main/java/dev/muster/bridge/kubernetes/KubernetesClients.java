@@ -3,7 +3,6 @@ package dev.muster.bridge.kubernetes;
 import dev.muster.audit.AuditLog;
 import dev.muster.bridge.engine.BridgeSettings;
 import dev.muster.bridge.engine.RemoteRegistry;
-import dev.muster.bridge.remote.ClientFactory;
 import dev.muster.config.effective.EffectiveConfigs;
 import dev.muster.config.secret.TextCipher;
 import dev.muster.outbound.OutboundHttp;
@@ -18,7 +17,7 @@ import java.util.function.Supplier;
 
 /** Creates a bridge's client for Kubernetes. */
 @Singleton
-final class KubernetesClients implements ClientFactory {
+public final class KubernetesClients {
   private final OutboundHttp http;
   private final ServiceAccount account;
   private final EffectiveConfigs configs;
@@ -47,12 +46,6 @@ final class KubernetesClients implements ClientFactory {
     this.clock = store.clock();
   }
 
-  @Override
-  public BridgeSettings.Type type() {
-    return BridgeSettings.Type.KUBERNETES;
-  }
-
-  @Override
   public RemoteRegistry registry(BridgeSettings settings, String credential) {
     return new KubernetesRemote(
         server(settings, credential),

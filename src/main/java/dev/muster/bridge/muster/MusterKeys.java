@@ -11,7 +11,7 @@ import dev.muster.outbound.RemoteServer;
 import java.util.List;
 
 /** Reads the configuration of a namespace in another region, as one {@link ConfigSnapshot}. */
-final class MusterKeys implements RegionKeys {
+public final class MusterKeys implements RegionKeys {
   private static final ObjectMapper JSON =
       new ObjectMapper().disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES);
 
@@ -21,7 +21,7 @@ final class MusterKeys implements RegionKeys {
   private final boolean wantsAccess;
   private String version = "";
 
-  MusterKeys(
+  public MusterKeys(
       RemoteServer server, String remoteNamespace, List<String> prefixes, boolean wantsAccess) {
     this.server = server;
     this.namespacePath = RemoteServer.encode("/api/v1/namespaces/%s", remoteNamespace);

@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  * quorum. So the client regularly asks for the namespace's version with a linearizable read, and
  * lists again if the stream does not reach that version.
  */
-final class MusterRemote implements RemoteRegion {
+public final class MusterRemote implements RemoteRegion {
   private static final Duration PROBE_INTERVAL = Duration.ofSeconds(2);
   private static final Duration CATCH_UP_MAX = Duration.ofSeconds(3);
 
@@ -51,7 +51,7 @@ final class MusterRemote implements RemoteRegion {
 
   private long probedNanos;
 
-  MusterRemote(RemoteServer server, String namespace) {
+  public MusterRemote(RemoteServer server, String namespace) {
     this.server = server;
     this.namespacePath = RemoteServer.encode("/api/v1/namespaces/%s", namespace);
     this.instancesPath = namespacePath + "/region/instances";

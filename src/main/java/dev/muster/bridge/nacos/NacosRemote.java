@@ -39,7 +39,7 @@ import org.jspecify.annotations.Nullable;
  * instance could inherit it and be taken for the copy. The client therefore takes its own entries
  * out of an edit before it trusts the mark. {@link CopyEdits} detects the edits.
  */
-final class NacosRemote implements RemoteRegistry {
+public final class NacosRemote implements RemoteRegistry {
 
   private static final String UNHEALTHY_AFTER = "preserved.heart.beat.timeout";
   private static final String REMOVED_AFTER = "preserved.ip.delete.timeout";
@@ -90,7 +90,7 @@ final class NacosRemote implements RemoteRegistry {
   /** The release of a Nacos 1 or 2, empty if it is hidden, or null if it must be asked for. */
   private volatile @Nullable String release;
 
-  NacosRemote(RemoteServer server, BridgeSettings settings) {
+  public NacosRemote(RemoteServer server, BridgeSettings settings) {
     this.server = server;
     this.namespace = settings.remoteNamespace().isEmpty() ? "public" : settings.remoteNamespace();
     this.leaseMillis = Math.max(LEASE_MILLIS_MIN, settings.exportRetainSeconds() * 1_000L);

@@ -1,7 +1,4 @@
-/**
- * Connects the engine to the client for a bridge's type, and has the helpers that the clients
- * share.
- */
+/** The helpers that the clients for all types of bridge share. */
 @NullMarked
 package dev.muster.bridge.remote;
 

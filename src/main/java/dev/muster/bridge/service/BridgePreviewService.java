@@ -1,5 +1,6 @@
 package dev.muster.bridge.service;
 
+import dev.muster.bridge.BridgeConnector;
 import dev.muster.bridge.engine.Bridge;
 import dev.muster.bridge.engine.BridgeKey;
 import dev.muster.bridge.engine.BridgeSettings;
@@ -10,7 +11,6 @@ import dev.muster.bridge.follow.FollowPlan;
 import dev.muster.bridge.follow.FollowStatus;
 import dev.muster.bridge.follow.FollowedServers;
 import dev.muster.bridge.follow.RemoteKeys;
-import dev.muster.bridge.remote.BridgeConnector;
 import dev.muster.bridge.service.BridgeView.BridgeProblem;
 import dev.muster.concurrent.Threads;
 import dev.muster.config.change.request.ChangePipeline;

@@ -10,6 +10,7 @@ import dev.muster.bridge.engine.BridgeSettings;
 import dev.muster.bridge.engine.RemoteRegistry;
 import dev.muster.discovery.instance.Instance;
 import dev.muster.discovery.instance.OriginMark;
+import dev.muster.outbound.RemoteServer;
 import dev.muster.outbound.StubServer;
 import java.io.IOException;
 import java.util.List;
@@ -111,8 +112,7 @@ class NacosRemoteTest {
   }
 
   private static RemoteRegistry open(StubServer server) {
-    return new NacosClients(server.http)
-        .registry(BridgeSettings.of(BridgeSettings.Type.NACOS, server.url()), "");
+    return new NacosRemote(RemoteServer.nacos(server.http, server.url(), ""), BridgeSettings.of(BridgeSettings.Type.NACOS, server.url()));
   }
 
   private static void removeFirstHost(StubServer server) {

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.muster.bridge.BridgeConnector;
 import dev.muster.bridge.engine.BridgeSettings;
 import dev.muster.bridge.engine.RemoteInstance;
 import dev.muster.bridge.engine.RemoteRegistry;
@@ -18,7 +19,6 @@ import dev.muster.outbound.RecordingProxy;
 import dev.muster.outbound.RemoteException;
 import dev.muster.outbound.RemoteServer;
 import dev.muster.protocol.rest.Http;
-import io.quarkus.arc.All;
 import io.quarkus.test.junit.QuarkusTest;
 import io.restassured.RestAssured;
 import io.vertx.core.json.Json;
@@ -54,7 +54,7 @@ class RemoteRegistriesTest {
           new TreeSet<>(List.of("blue")),
           new TreeMap<>(Map.of("team.name", "a&b=c")));
 
-  @Inject @All List<ClientFactory> factories;
+  @Inject BridgeConnector connector;
 
   private String namespace;
 
@@ -69,11 +69,7 @@ class RemoteRegistriesTest {
   }
 
   private RemoteRegistry open(BridgeSettings.Type type, String path) {
-    return factories.stream()
-        .filter(factory -> factory.type() == type)
-        .findFirst()
-        .orElseThrow()
-        .registry(BridgeSettings.of(type, "http://127.0.0.1:" + RestAssured.port + path), "");
+    return connector.registry(BridgeSettings.of(type, "http://127.0.0.1:" + RestAssured.port + path), "");
   }
 
   private static RemoteInstance copy(RemoteRegistry registry, String service, Health health) {
@@ -201,11 +197,7 @@ class RemoteRegistriesTest {
   private RemoteRegistry openNacos(RecordingProxy proxy) {
     var settings =
         BridgeSettings.of(BridgeSettings.Type.NACOS, proxy.url() + "/ns/" + namespace + "/nacos");
-    return factories.stream()
-        .filter(factory -> factory.type() == settings.type())
-        .findFirst()
-        .orElseThrow()
-        .registry(settings, "");
+    return connector.registry(settings, "");
   }
 
   @Test
