@@ -140,7 +140,7 @@ class ArchitectureTest {
       protocol access audit backup bridge compat config coordination discovery format gitsource \
       service subscription supervision webhook store.core store.memory store.namespace \
       store.replicated store.session store.watch version
-      migration backup compat store.core
+      migration backup compat outbound store.core
       setup certificate access.token config.secret
       cli certificate backup config.effective config.harm config.transfer discovery format migration setup store.core
       boot certificate access audit backup bridge cli compat config coordination discovery gitsource outbound \

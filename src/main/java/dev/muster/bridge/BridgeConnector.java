@@ -44,7 +44,7 @@ public class BridgeConnector implements BridgeScheduler.Connector, FollowSchedul
     return switch (settings.type()) {
       case CONSUL -> new ConsulRemote(server(settings, credential), settings, credential.isEmpty());
       case EUREKA -> new EurekaRemote(server(settings, credential), settings);
-      case NACOS -> new NacosRemote(server(settings, credential), settings);
+      case NACOS -> new NacosRemote(server(settings, credential), credential, settings);
       case MUSTER -> new MusterRemote(server(settings, credential), settings.remoteNamespace());
       case KUBERNETES -> kubernetes.registry(settings, credential);
     };
@@ -62,10 +62,12 @@ public class BridgeConnector implements BridgeScheduler.Connector, FollowSchedul
     RemoteServer server = server(settings, credential);
     return switch (settings.type()) {
       case CONSUL -> new ConsulKeys(server, settings.datacenter(), prefixes);
-      case NACOS -> new NacosKeys(server, settings.remoteNamespace(), prefixes);
-      case MUSTER -> new MusterKeys(server, settings.remoteNamespace(), prefixes, settings.followsAccess());
+      case NACOS -> new NacosKeys(server, credential, settings.remoteNamespace(), prefixes);
+      case MUSTER ->
+          new MusterKeys(server, settings.remoteNamespace(), prefixes, settings.followsAccess());
       case EUREKA, KUBERNETES ->
-          throw new UnsupportedOperationException(settings.type().text() + " stores no configuration");
+          throw new UnsupportedOperationException(
+              settings.type().text() + " stores no configuration");
     };
   }
 
@@ -74,7 +76,7 @@ public class BridgeConnector implements BridgeScheduler.Connector, FollowSchedul
         switch (settings.type()) {
           case CONSUL -> RemoteServer.consul(http, settings.url(), credential);
           case EUREKA -> RemoteServer.eureka(http, settings.url(), credential);
-          case NACOS -> RemoteServer.nacos(http, settings.url(), credential);
+          case NACOS -> RemoteServer.nacos(http, settings.url());
           case MUSTER, KUBERNETES -> RemoteServer.withToken(http, settings.url(), credential);
         };
     return server.trusting(settings.caCertificate());

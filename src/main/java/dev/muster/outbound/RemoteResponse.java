@@ -21,11 +21,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/**
- * A complete response from a {@link RemoteServer}. The body can be read only if the status is 2xx,
- * so a caller cannot mistake an error for data.
- */
-public final class RemoteResponse {
+/** A response from a {@link RemoteServer}. Any status of 2xx is a success. */
+public final class RemoteResponse implements ApiResponse {
   /** The parser buffers a string before it can be charged. This is 4 Mi on a heap of 256 MiB. */
   private static final int STRING_CHARS_MAX =
       (int) Math.min(8L * Heap.PARSING_CHARS, RemoteServer.RESPONSE_BYTES_MAX);
@@ -73,16 +70,9 @@ public final class RemoteResponse {
     this.memory = memory;
   }
 
+  @Override
   public int status() {
     return status;
-  }
-
-  public boolean isMissing() {
-    return status == 404;
-  }
-
-  public boolean isDenied() {
-    return status == 401 || status == 403;
   }
 
   /** Returns whether the server, or a proxy before it, cannot serve any request at the moment. */
@@ -125,17 +115,13 @@ public final class RemoteResponse {
     return cause.find() ? ": " + cause.group() : "";
   }
 
-  /** Returns the body itself, which the caller must not change. Fails unless the status is 2xx. */
+  @Override
   public byte[] bytes() {
     requireSuccess();
     return body;
   }
 
-  /**
-   * Returns the value at a JSON Pointer, which is empty for the whole body. Fails unless the status
-   * is 2xx, the body is JSON and the value exists. A missing value usually means that the URL leads
-   * to another product.
-   */
+  @Override
   public JsonNode json(String pointer) {
     if (tree == null) {
       parse(parser -> tree = JSON.readTree(parser));

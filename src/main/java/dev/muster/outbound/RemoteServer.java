@@ -14,14 +14,12 @@ import java.time.Duration;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Sends authenticated requests to the HTTP API of the server at the other end of a bridge.
@@ -30,34 +28,22 @@ import org.jspecify.annotations.Nullable;
  * <p>The URL may be a comma-separated list of equivalent servers. Requests go to one of them until
  * it is unreachable or unavailable, and then to the next.
  *
- * <p>A request blocks, and returns the response whatever its status is. It throws {@link
- * RemoteException} if the server has asked for a {@linkplain Throttle pause}, the address is not
- * allowed, the response does not arrive in time, or the response exceeds {@link
- * #RESPONSE_BYTES_MAX}. The response is charged to the thread's current fetch, so a request for
- * more than one instance or key must run in {@link FetchMemory#run}.
+ * <p>A request throws {@link RemoteException} if the server has asked for a {@linkplain Throttle
+ * pause}, the address is not allowed, the response does not arrive in time, or the response exceeds
+ * {@link #RESPONSE_BYTES_MAX}. The response is charged to the thread's current fetch, so a request
+ * for more than one instance or key must run in {@link FetchMemory#run}.
  */
-public final class RemoteServer {
+public final class RemoteServer implements HttpApi<RemoteResponse> {
   public static final int RESPONSE_BYTES_MAX = 64 << 20;
-
-  private static final String JSON = "application/json";
-  private static final String FORM = "application/x-www-form-urlencoded";
 
   private final OutboundHttp http;
   private final List<Peer> peers;
   private final String caCertificate;
   private final Throttle throttle;
+  private final Map<String, String> authentication;
 
   /** The index of the peer that gets the next request. */
   private volatile int current;
-
-  /**
-   * The encoded user name and password with which the client logs in to Nacos, or empty if it never
-   * does.
-   */
-  private final String loginForm;
-
-  /** The headers that authenticate a request. Each login replaces them. */
-  private volatile Map<String, String> authentication;
 
   private record Peer(HttpUrl url, String basePath) {}
 
@@ -67,11 +53,7 @@ public final class RemoteServer {
       String type,
       String body,
       Map<String, String> headers,
-      @Nullable Duration timeout) {
-    Request(String method, String path, String type, String body, Map<String, String> headers) {
-      this(method, path, type, body, headers, null);
-    }
-
+      Duration timeout) {
     /** Names the request in messages, without its query. */
     String name(Peer peer) {
       return method + " " + peer.basePath + path.split("\\?", 2)[0];
@@ -83,29 +65,22 @@ public final class RemoteServer {
       List<Peer> peers,
       String caCertificate,
       Throttle throttle,
-      Map<String, String> authentication,
-      String loginForm) {
+      Map<String, String> authentication) {
     this.http = http;
     this.peers = peers;
     this.caCertificate = caCertificate;
     this.throttle = throttle;
     this.authentication = authentication;
-    this.loginForm = loginForm;
   }
 
   private RemoteServer(
-      OutboundHttp http,
-      String urls,
-      String defaultPath,
-      Map<String, String> authentication,
-      String loginForm) {
+      OutboundHttp http, String urls, String defaultPath, Map<String, String> authentication) {
     this(
         http,
         HttpUrl.split(urls).stream().map(url -> peer(url, defaultPath)).toList(),
         "",
         new Throttle(),
-        authentication,
-        loginForm);
+        authentication);
   }
 
   private static Peer peer(String text, String defaultPath) {
@@ -116,12 +91,12 @@ public final class RemoteServer {
 
   /** Returns a client that trusts these PEM certificates, or the JVM's if the text is empty. */
   public RemoteServer trusting(String pem) {
-    return new RemoteServer(http, peers, pem, throttle, authentication, loginForm);
+    return new RemoteServer(http, peers, pem, throttle, authentication);
   }
 
   /** Returns a client that shares its pauses with other clients of the same server. */
   public RemoteServer throttledBy(Throttle shared) {
-    return new RemoteServer(http, peers, caCertificate, shared, authentication, loginForm);
+    return new RemoteServer(http, peers, caCertificate, shared, authentication);
   }
 
   /**
@@ -131,7 +106,7 @@ public final class RemoteServer {
    */
   public static RemoteServer consul(OutboundHttp http, String url, String token) {
     return new RemoteServer(
-        http, url, "", token.isEmpty() ? Map.of() : Map.of("x-consul-token", token), "");
+        http, url, "", token.isEmpty() ? Map.of() : Map.of("x-consul-token", token));
   }
 
   /**
@@ -140,35 +115,26 @@ public final class RemoteServer {
    * @param credential {@code USER:PASSWORD}, a bearer token, or empty for none
    */
   public static RemoteServer eureka(OutboundHttp http, String url, String credential) {
-    return new RemoteServer(http, url, "/eureka", basicOrBearer(credential), "");
+    return new RemoteServer(http, url, "/eureka", basicOrBearer(credential));
   }
 
-  static Map<String, String> basicOrBearer(String credential) {
+  /** Returns the header for {@code USER:PASSWORD} or a bearer token, unless the text is empty. */
+  public static Map<String, String> basicOrBearer(String credential) {
     String basic = "Basic " + Base64.getEncoder().encodeToString(credential.getBytes(UTF_8));
     return credential.contains(":") ? Map.of("authorization", basic) : bearer(credential);
   }
 
-  /**
-   * Returns a client for a Nacos server. A URL without a path gets the path {@code /nacos}, and the
-   * paths of requests start with {@code /v1} or {@code /v3}. Given a password, the client logs in
-   * before its first request, and again whenever Nacos rejects its token.
-   *
-   * @param credential {@code USER:PASSWORD}, an access token, or empty for none
-   */
-  public static RemoteServer nacos(OutboundHttp http, String url, String credential) {
-    String[] login = credential.split(":", 2);
-    return login.length == 1
-        ? new RemoteServer(http, url, "/nacos", bearer(credential), "")
-        : new RemoteServer(
-            http, url, "/nacos", Map.of(), encode("username=%s&password=%s", login[0], login[1]));
+  /** Returns the server for a {@link NacosApi}, which authenticates the requests. */
+  public static RemoteServer nacos(OutboundHttp http, String url) {
+    return new RemoteServer(http, url, NacosApi.DEFAULT_PATH, Map.of());
   }
 
   /** Returns a client that sends a bearer token, unless the token is empty. */
   public static RemoteServer withToken(OutboundHttp http, String url, String token) {
-    return new RemoteServer(http, url, "", bearer(token), "");
+    return new RemoteServer(http, url, "", bearer(token));
   }
 
-  private static Map<String, String> bearer(String token) {
+  static Map<String, String> bearer(String token) {
     return token.isEmpty() ? Map.of() : Map.of("authorization", "Bearer " + token);
   }
 
@@ -180,21 +146,14 @@ public final class RemoteServer {
             .toArray());
   }
 
-  /**
-   * Sends a GET request to the path that {@link #encode} builds from the template and the
-   * arguments.
-   */
-  public RemoteResponse get(String template, Object... arguments) {
-    return send("GET", encode(template, arguments), "");
+  @Override
+  public RemoteResponse send(
+      String method, String path, String contentType, String body, Map<String, String> headers) {
+    return exchange(new Request(method, path, contentType, body, headers, http.timeout()));
   }
 
-  /** Sends a request to a path that is already encoded. The body is JSON, or empty for none. */
-  public RemoteResponse send(String method, String path, String json) {
-    return send(method, path, JSON, json);
-  }
-
-  public RemoteResponse send(String method, String path, String contentType, String body) {
-    return authenticated(new Request(method, path, contentType, body, Map.of()));
+  RemoteResponse postForm(String path, String form, Map<String, String> headers, Duration timeout) {
+    return exchange(new Request("POST", path, FORM, form, headers, timeout));
   }
 
   /**
@@ -224,10 +183,9 @@ public final class RemoteServer {
     throttle.check("GET");
     int index = current;
     Peer peer = peers.get(index);
-    var request = new Request("GET", path, JSON, "", Map.of("accept", accept));
-    try (LineStream lines =
-        http.stream(options(peer, request, authentication), caCertificate, silenceMax)) {
-      var head = lines.awaitHead(http.timeout());
+    var request = new Request("GET", path, JSON, "", Map.of("accept", accept), http.timeout());
+    try (LineStream lines = http.stream(options(peer, request), caCertificate, silenceMax)) {
+      var head = lines.awaitHead(request.timeout);
       throttle.observe("GET", head.statusCode(), head.headers().get("retry-after"));
       Function<byte[], RemoteResponse> response =
           body ->
@@ -254,56 +212,17 @@ public final class RemoteServer {
     }
   }
 
-  /** Sends a form to a path. Both must already be encoded. */
-  public RemoteResponse sendForm(String method, String path, String form) {
-    return sendForm(method, path, form, Map.of());
-  }
-
-  public RemoteResponse sendForm(
-      String method, String path, String form, Map<String, String> headers) {
-    return authenticated(new Request(method, path, FORM, form, headers));
-  }
-
-  RemoteResponse postForm(String path, String form, Map<String, String> headers, Duration timeout) {
-    return authenticated(new Request("POST", path, FORM, form, headers, timeout));
-  }
-
-  /**
-   * Sends a request with the current credentials. A client with a login form logs in if it has no
-   * token or the token is rejected, and then sends the request with the new token. A failed login
-   * throws.
-   */
-  private RemoteResponse authenticated(Request request) {
-    if (loginForm.isEmpty() || !authentication.isEmpty()) {
-      RemoteResponse response = exchange(request, authentication);
-      if (loginForm.isEmpty() || !response.isDenied()) {
-        return response;
-      }
-    }
-    RemoteResponse login = logIn("/v1/auth/users/login");
-    if (login.status() != 200) {
-      RemoteResponse v3 = logIn("/v3/auth/user/login");
-      login = v3.status() == 200 || v3.isDenied() ? v3 : login;
-    }
-    authentication = bearer(login.json("/accessToken").asText());
-    return exchange(request, authentication);
-  }
-
-  private RemoteResponse logIn(String path) {
-    return exchange(new Request("POST", path, FORM, loginForm, Map.of()), Map.of());
-  }
-
   /**
    * Tries each peer at most once, and returns or throws the result of the last attempt. A peer that
    * has failed may have executed the request, so all requests must be idempotent.
    */
-  private RemoteResponse exchange(Request request, Map<String, String> credentials) {
+  private RemoteResponse exchange(Request request) {
     throttle.check(request.method);
     int first = current;
     for (int attempt = 1; ; attempt++) {
       int index = (first + attempt - 1) % peers.size();
       try {
-        RemoteResponse response = exchange(peers.get(index), request, credentials);
+        RemoteResponse response = exchange(peers.get(index), request);
         if (!response.isUnavailable() || attempt == peers.size()) {
           return response;
         }
@@ -316,21 +235,20 @@ public final class RemoteServer {
     }
   }
 
-  private RemoteResponse exchange(Peer peer, Request request, Map<String, String> credentials) {
+  private RemoteResponse exchange(Peer peer, Request request) {
     String name = request.name(peer);
-    Duration timeout = Objects.requireNonNullElse(request.timeout, http.timeout());
     try {
-      RequestOptions options = options(peer, request, credentials);
+      RequestOptions options = options(peer, request);
       Fetch memory = Heap.FETCHES.current();
       var response =
           http.trusting(caCertificate)
-              .exchange(options, Buffer.buffer(request.body), limit(name, memory), timeout);
+              .exchange(options, Buffer.buffer(request.body), limit(name, memory), request.timeout);
       throttle.observe(request.method, response.status(), response.headers().get("retry-after"));
       byte[] received = response.body().readAllBytes();
       memory.release(received.length);
       return new RemoteResponse(name, response.status(), response.headers(), received, memory);
     } catch (TimeoutException late) {
-      throw new RemoteException("No response within " + timeout.toMillis() + " ms");
+      throw new RemoteException("No response within " + request.timeout.toMillis() + " ms");
     } catch (ExecutionException
         | UnknownHostException
         | AddressRejectedException
@@ -339,7 +257,7 @@ public final class RemoteServer {
     }
   }
 
-  private RequestOptions options(Peer peer, Request request, Map<String, String> credentials)
+  private RequestOptions options(Peer peer, Request request)
       throws UnknownHostException, AddressRejectedException {
     RequestOptions options =
         http.options(HttpMethod.valueOf(request.method), peer.url)
@@ -349,10 +267,13 @@ public final class RemoteServer {
     if (!request.body.isEmpty()) {
       options.putHeader("content-type", request.type);
     }
-    if (!credentials.values().stream().allMatch(value -> value.matches("[ -~]*"))) {
+    String credentials =
+        String.join("", authentication.values())
+            + request.headers.getOrDefault("authorization", "");
+    if (!credentials.matches("[ -~]*")) {
       throw new RemoteException("The credential must be one line of ASCII");
     }
-    credentials.forEach(options::putHeader);
+    authentication.forEach(options::putHeader);
     request.headers.forEach(options::putHeader);
     return options;
   }

@@ -91,7 +91,7 @@ class RemoteServerTest {
                       .equals(exchange.getRequestHeaders().getFirst("authorization"));
           respond(exchange, allowed ? 200 : 403, "{\"accessToken\":\"" + token + "\"}");
         });
-    RemoteServer nacos = RemoteServer.nacos(http, url, "me:p&:w");
+    var nacos = new NacosApi<>(RemoteServer.nacos(http, url), "me:p&:w", "");
     nacos.get("/a").requireSuccess();
     token.set("second");
     nacos.get("/b").requireSuccess();

@@ -152,8 +152,7 @@ public record FailoverGaps(State state, Bridge bridge) {
 
   private StandbyRecord.@Nullable Report report() {
     StandbyRecord.Report report = record().report();
-    return report != null
-            && report.recordId().equals(FollowedServers.recordId(bridge))
+    return report != null && report.recordId().equals(FollowedServers.recordId(bridge))
         ? report
         : null;
   }

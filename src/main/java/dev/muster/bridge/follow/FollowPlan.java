@@ -112,7 +112,11 @@ public abstract sealed class FollowPlan permits ServerPlan, RegionPlan {
   }
 
   FollowPlan(
-      ChangePipeline pipeline, Source source, LocalEdits edits, Listing listing, long forcedRevision) {
+      ChangePipeline pipeline,
+      Source source,
+      LocalEdits edits,
+      Listing listing,
+      long forcedRevision) {
     this.pipeline = pipeline;
     this.state = edits.state();
     this.target = edits.target();
@@ -140,24 +144,23 @@ public abstract sealed class FollowPlan permits ServerPlan, RegionPlan {
     };
   }
 
-  /**
-   * Returns the status that a sync is expected to leave, but with all steps counted as pending.
-   */
+  /** Returns the status that a sync is expected to leave, but with all steps counted as pending. */
   public abstract FollowStatus preview();
 
   /** Returns whether the followed server treats an item's key as a secret. */
   abstract boolean isSecret(String item);
 
   /**
-   * Fills in the steps, the changes of the marks and the problems. A subclass calls this once, after
-   * it has reported the keys that the listing rejects.
+   * Fills in the steps, the changes of the marks and the problems. A subclass calls this once,
+   * after it has reported the keys that the listing rejects.
    *
    * @param selects whether the bridge's prefixes select an item
    * @param isDeleted whether the server confirms that a key which it does not list is deleted
    */
   final void planChanges(Predicate<String> selects, Predicate<String> isDeleted) {
     List<ItemChange> changes = new ArrayList<>(listing.changes());
-    planDeletions(selects, isDeleted).forEach(item -> changes.add(new ItemChange(item, ItemEdits.DELETE)));
+    planDeletions(selects, isDeleted)
+        .forEach(item -> changes.add(new ItemChange(item, ItemEdits.DELETE)));
     Plan plan = prepare(changes, 0).plan();
     plan.steps().forEach(this::addUnlessEdited);
     for (Blocker blocker : plan.withSteps(steps).blockers()) {
@@ -190,7 +193,9 @@ public abstract sealed class FollowPlan permits ServerPlan, RegionPlan {
     for (String item : edits.marks().keySet()) {
       if (listed.contains(item)) {
         stillListed++;
-      } else if (!selects.test(item) || listing.locks().contains(item) || Configs.find(state, target.namespace, item) == null) {
+      } else if (!selects.test(item)
+          || listing.locks().contains(item)
+          || Configs.find(state, target.namespace, item) == null) {
         markChanges.add(record.deleteMark(item));
       } else {
         missing.add(item);
@@ -238,7 +243,8 @@ public abstract sealed class FollowPlan permits ServerPlan, RegionPlan {
     if (!isUnchanged && !isUnedited && !isForced) {
       problems.put(
           item,
-          (version > 0 ? "Edited " : "Deleted ") + source.here
+          (version > 0 ? "Edited " : "Deleted ")
+              + source.here
               + ", so it is not followed. Make both sides equal, or force a sync.");
       return;
     }

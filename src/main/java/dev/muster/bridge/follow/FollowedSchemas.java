@@ -35,8 +35,7 @@ import org.pcollections.TreePMap;
  * <p>An item that is older than its schema may violate it. The schema then waits until that item is
  * published here, as it did in the followed region.
  */
-record FollowedSchemas(
-    ReplicatedStore store, Secrets secrets, FollowPlan.Target target) {
+record FollowedSchemas(ReplicatedStore store, Secrets secrets, FollowPlan.Target target) {
   /** Writes and deletes the schemas that differ, and returns those that stay different. Blocks. */
   List<KeyProblem> sync(ConfigSnapshot snapshot, boolean isForced) {
     State state = store.local();
@@ -58,7 +57,8 @@ record FollowedSchemas(
         problem = local == null ? null : write(record, name, null, revision);
         problem =
             problem != null ? problem : "It waits for '" + older + "', which is older than it.";
-      } else if (remote == null && (local == null || !target.config().selects(selectedName(local)))) {
+      } else if (remote == null
+          && (local == null || !target.config().selects(selectedName(local)))) {
         Follower.write(store, List.of(record.deleteSchemaMark(name)));
       } else if (remote != null && local != null && matches(local, remote)) {
         if (!isAtMark) {

@@ -18,9 +18,11 @@ import org.jspecify.annotations.Nullable;
  *
  * @param pending the items in the backlog, which only a region has
  */
-record LocalEdits(State state, FollowPlan.Target target, Map<String, Long> marks, Set<String> pending) {
+record LocalEdits(
+    State state, FollowPlan.Target target, Map<String, Long> marks, Set<String> pending) {
   static LocalEdits ofServer(State state, FollowPlan.Target target) {
-    return new LocalEdits(state, target, FollowRecord.find(state, target.recordId()).marks(), Set.of());
+    return new LocalEdits(
+        state, target, FollowRecord.find(state, target.recordId()).marks(), Set.of());
   }
 
   static LocalEdits ofRegion(State state, FollowPlan.Target target) {

@@ -47,7 +47,9 @@ public final class RegionLag {
 
   /** Returns the lag, or null if the bridge follows no region or has never been complete. */
   public @Nullable Long millis(State state, Bridge bridge) {
-    return FollowedServers.followsRegion(bridge) ? millis(state, FollowedServers.target(state, bridge)) : null;
+    return FollowedServers.followsRegion(bridge)
+        ? millis(state, FollowedServers.target(state, bridge))
+        : null;
   }
 
   /** Returns the cluster's largest lag, which is infinite if a bridge has never been complete. */

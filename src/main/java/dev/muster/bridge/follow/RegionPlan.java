@@ -16,11 +16,16 @@ final class RegionPlan extends FollowPlan {
   private final long submittedRevision;
 
   RegionPlan(
-      ChangePipeline pipeline, State state, Target target, ConfigSnapshot snapshot, long forcedRevision) {
+      ChangePipeline pipeline,
+      State state,
+      Target target,
+      ConfigSnapshot snapshot,
+      long forcedRevision) {
     RemoteKeys.Listing listing = snapshot.toListing(state, target.namespace());
     super(pipeline, SOURCE, LocalEdits.ofRegion(state, target), listing, forcedRevision);
     this.snapshot = snapshot;
-    this.submittedRevision = FollowRecord.find(state, target.recordId()).progress().submittedRevision();
+    this.submittedRevision =
+        FollowRecord.find(state, target.recordId()).progress().submittedRevision();
     listing.rejected().forEach(this::report); // A region's reason never quotes a value.
     // A snapshot is refused if a permission would hide an item, so a missing item does not exist.
     planChanges(target.config()::selects, _ -> true);

@@ -117,8 +117,7 @@ final class RegionSync {
                     readable.stream(),
                     (waiting.isEmpty() ? waiting : schemas.sync(snapshot, isForced)).stream())
                 .toList();
-    FollowStatus status =
-        new Pass(snapshot, forcedRevision).run(problems, readMillis);
+    FollowStatus status = new Pass(snapshot, forcedRevision).run(problems, readMillis);
     setup.afterItems(keys, status.state() == FollowState.SYNCED);
     return status;
   }

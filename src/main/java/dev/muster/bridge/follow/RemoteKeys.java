@@ -6,13 +6,15 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * A bridge's client for the keys of an old server or of another region. Each key is identified by the name of its item
- * in Muster.
+ * A bridge's client for the keys of an old server or of another region. Each key is identified by
+ * the name of its item in Muster.
  *
  * <p>Methods that contact the server block, and throw a {@link dev.muster.outbound.RemoteException}
  * if it fails. Implementations need not be thread-safe.
  */
 public sealed interface RemoteKeys permits ServerKeys, RegionKeys {
+  int KEYS_MAX = 50_000;
+
   /**
    * The selected keys of the server.
    *
@@ -30,8 +32,6 @@ public sealed interface RemoteKeys permits ServerKeys, RegionKeys {
       boolean isPartial,
       Map<String, Long> merged) {}
 
-  /**
-   * Returns whether a key may have changed since the last read, without reading any values.
-   */
+  /** Returns whether a key may have changed since the last read, without reading any values. */
   boolean hasChanged();
 }

@@ -5,8 +5,6 @@ import java.util.function.Predicate;
 
 /** The client for the keys of another product. */
 public non-sealed interface ServerKeys extends RemoteKeys {
-  int KEYS_MAX = 50_000;
-
   /**
    * Reads all selected keys. Fails if there are more than {@link #KEYS_MAX}.
    *

@@ -14,12 +14,18 @@ import java.util.List;
 
 /** The plan for another product's keys, which are published in batches. */
 final class ServerPlan extends FollowPlan {
-  private static final Source SOURCE = new Source(Origin.Kind.BRIDGE, "the old server", "on Muster");
+  private static final Source SOURCE =
+      new Source(Origin.Kind.BRIDGE, "the old server", "on Muster");
   private static final int BATCH_BYTES_MAX = ConfigLimits.REQUEST_BYTES_MAX / 2;
 
   /** Blocks, because it asks the server to confirm each deletion, and fails if that fails. */
   ServerPlan(
-      ChangePipeline pipeline, State state, Target target, ServerKeys keys, RemoteKeys.Listing listing, long forcedRevision) {
+      ChangePipeline pipeline,
+      State state,
+      Target target,
+      ServerKeys keys,
+      RemoteKeys.Listing listing,
+      long forcedRevision) {
     super(pipeline, SOURCE, LocalEdits.ofServer(state, target), listing, forcedRevision);
     listing.rejected().forEach(problem -> reject(problem.item(), problem.reason()));
     planChanges(keys::selects, keys::isDeleted);

@@ -75,8 +75,7 @@ final class StandbyUpkeep {
       State state, String namespace, StandbyRecord.Promoted promoted) {
     return Bridge.list(state, namespace).stream()
         .filter(bridge -> !bridge.definition().deleted() && bridge.settings().config() == null)
-        .filter(
-            bridge -> FollowedServers.recordId(bridge).equals(promoted.recordId()))
+        .filter(bridge -> FollowedServers.recordId(bridge).equals(promoted.recordId()))
         .findFirst()
         .orElse(null);
   }
@@ -84,7 +83,8 @@ final class StandbyUpkeep {
   private void cleanUp() {
     var record = new StandbyRecord(store.local(), namespace);
     FollowPlan.Target follower = record.isOrphan() ? null : record.follower();
-    if (record.has(StandbyRecord.ACCESS) && (follower == null || !follower.config().followsAccess())) {
+    if (record.has(StandbyRecord.ACCESS)
+        && (follower == null || !follower.config().followsAccess())) {
       new FollowedAccess(record.state(), namespace).withdraw(unlessChanged(record));
       return;
     }

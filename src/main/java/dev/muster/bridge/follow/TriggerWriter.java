@@ -47,8 +47,7 @@ public class TriggerWriter {
           ErrorCode.INAPPLICABLE_CHANGE,
           "Bridge '" + key.name() + "' does not follow any configuration.");
     }
-    FollowRecord record =
-        FollowRecord.find(state, FollowedServers.recordId(bridge));
+    FollowRecord record = FollowRecord.find(state, FollowedServers.recordId(bridge));
     return new WriteDecision.Submit<>(
         new Command.Transact(List.of(bridge.definitionUnchanged()), record.putTrigger(force)),
         Reply.Done::revision);

@@ -329,7 +329,9 @@ final class ConfigFiller {
         RemoteServer.encode(
             "/%s/%s?fieldManager=muster&force=true", object.kind().resource, object.name());
     RemoteResponse response =
-        server.get().send("PATCH", namespacePath + path, "application/apply-patch+yaml", patch);
+        server
+            .get()
+            .send("PATCH", namespacePath + path, "application/apply-patch+yaml", patch, Map.of());
     switch (response.status()) {
       case 404, 409 -> throw new RejectedCopyException("It changed while it was being written.");
       case 403 ->

@@ -12,6 +12,8 @@ import dev.muster.config.transfer.BundleChanges;
 import dev.muster.config.transfer.InvalidFiles;
 import dev.muster.config.transfer.TransferLimits;
 import dev.muster.config.transfer.archive.NacosItems;
+import dev.muster.outbound.HttpApi;
+import dev.muster.outbound.NacosApi;
 import dev.muster.outbound.RemoteException;
 import dev.muster.outbound.RemoteResponse;
 import dev.muster.outbound.RemoteServer;
@@ -41,8 +43,7 @@ public final class NacosKeys implements ServerKeys, DubboMappings.Nacos {
   private static final int HASHES_PER_POLL_MAX = 1_000;
   private static final int LIST_ATTEMPTS_MAX = 3;
 
-  private final RemoteServer server;
-  private final String tenant;
+  private final NacosApi<RemoteResponse> server;
   private final List<String> prefixes;
 
   /**
@@ -56,11 +57,9 @@ public final class NacosKeys implements ServerKeys, DubboMappings.Nacos {
   /** The {@link #fingerprint} of each configuration at the last listing. */
   private final Set<String> fingerprints = new HashSet<>();
 
-  private final NacosVersion version = new NacosVersion();
-
-  public NacosKeys(RemoteServer server, String remoteNamespace, List<String> prefixes) {
-    this.server = server;
-    this.tenant = remoteNamespace.equals("public") ? "" : remoteNamespace;
+  public NacosKeys(
+      RemoteServer server, String credential, String remoteNamespace, List<String> prefixes) {
+    this.server = new NacosApi<>(server, credential, remoteNamespace);
     this.prefixes = prefixes;
   }
 
@@ -99,15 +98,16 @@ public final class NacosKeys implements ServerKeys, DubboMappings.Nacos {
   @Override
   public String read(String item) {
     RemoteResponse response = get(item);
-    return response.isMissing() ? "" : new String(content(response), UTF_8);
+    return response.isMissing() ? "" : new String(server.content(response), UTF_8);
   }
 
   @Override
   public void replace(String item, String before, String after) {
     server
-        .sendForm(
+        .send(
             "POST",
             path(item),
+            HttpApi.FORM,
             RemoteServer.encode("content=%s", after),
             before.isEmpty() ? Map.of() : Map.of("casMd5", ContentHashService.md5(before)))
         .requireSuccess();
@@ -161,7 +161,7 @@ public final class NacosKeys implements ServerKeys, DubboMappings.Nacos {
                 config.path("dataId").asText(),
                 config.path("group").asText(),
                 ContentHashService.md5(new String(content, UTF_8)))
-            + (tenant.isEmpty() ? "\1" : "\2" + tenant + "\1"));
+            + (server.tenant().isEmpty() ? "\1" : "\2" + server.tenant() + "\1"));
     return content.length;
   }
 
@@ -180,15 +180,10 @@ public final class NacosKeys implements ServerKeys, DubboMappings.Nacos {
         return stored;
       }
       // Muster lists a secret without its hash.
-      return content(RevealedSecrets.requireNone(get(name), () -> !config.hasNonNull("md5")));
+      return server.content(
+          RevealedSecrets.requireNone(get(name), () -> !config.hasNonNull("md5")));
     }
-    return content(get(name));
-  }
-
-  private byte[] content(RemoteResponse response) {
-    return version.isV3()
-        ? response.json("/data/content").asText().getBytes(UTF_8)
-        : response.bytes();
+    return server.content(get(name));
   }
 
   private static byte[] stored(State state, String namespace, String item) {
@@ -201,8 +196,7 @@ public final class NacosKeys implements ServerKeys, DubboMappings.Nacos {
   }
 
   private static String name(JsonNode config) {
-    String group = config.path("group").asText(config.path("groupName").asText());
-    return NacosItems.name(group, config.path("dataId").asText());
+    return NacosItems.name(NacosApi.group(config), config.path("dataId").asText());
   }
 
   private static String fingerprint(JsonNode config) {
@@ -214,7 +208,7 @@ public final class NacosKeys implements ServerKeys, DubboMappings.Nacos {
     if (page(1, 1).path("totalCount").asInt() != total) {
       return true;
     }
-    if (version.isV3()) {
+    if (server.isV3()) {
       return IntStream.rangeClosed(1, (total + PAGE_SIZE - 1) / PAGE_SIZE)
           .boxed()
           .flatMap(number -> page(number, PAGE_SIZE).path("pageItems").valueStream())
@@ -225,9 +219,8 @@ public final class NacosKeys implements ServerKeys, DubboMappings.Nacos {
           listenerEntries.subList(
               from, Math.min(listenerEntries.size(), from + HASHES_PER_POLL_MAX));
       RemoteResponse changed =
-          server.sendForm(
-              "POST",
-              RemoteServer.encode("/v1/cs/configs/listener?tenant=%s", tenant),
+          server.postForm(
+              RemoteServer.encode("/v1/cs/configs/listener?tenant=%s", server.tenant()),
               RemoteServer.encode("Listening-Configs=%s", String.join("", batch)));
       // Nacos names the changed configurations in a header after a short poll, and in the body
       // after a long poll.
@@ -252,16 +245,9 @@ public final class NacosKeys implements ServerKeys, DubboMappings.Nacos {
 
   /** Returns a page, which has a {@code totalCount} and its {@code pageItems}. */
   private JsonNode page(int number, int size) {
-    String query = "?search=accurate&dataId=&pageNo=" + number + "&pageSize=" + size;
-    RemoteResponse response =
-        version.read(
-            () -> server.get("/v1/cs/configs" + query + "&group=&tenant=%s", tenant),
-            () ->
-                server.get(
-                    "/v3/admin/cs/config/list" + query + "&groupName=&namespaceId=%s", tenant));
-    String root = version.isV3() ? "/data" : "";
-    response.json(root + "/totalCount"); // Fails for another product's response.
-    return response.json(root);
+    RemoteResponse response = server.configPage(number, size);
+    server.data(response, "/totalCount"); // Fails for another product's response.
+    return server.data(response, "");
   }
 
   private RemoteResponse get(String item) {
@@ -270,12 +256,7 @@ public final class NacosKeys implements ServerKeys, DubboMappings.Nacos {
 
   private String path(String item) {
     int slash = item.indexOf('/');
-    return RemoteServer.encode(
-        version.isV3()
-            ? "/v3/admin/cs/config?groupName=%s&dataId=%s&namespaceId=%s"
-            : "/v1/cs/configs?group=%s&dataId=%s&tenant=%s",
-        slash < 0 ? NacosItems.DEFAULT_GROUP : item.substring(0, slash),
-        item.substring(slash + 1),
-        tenant);
+    return server.configPath(
+        slash < 0 ? NacosItems.DEFAULT_GROUP : item.substring(0, slash), item.substring(slash + 1));
   }
 }

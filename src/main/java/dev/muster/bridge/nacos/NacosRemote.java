@@ -17,6 +17,7 @@ import dev.muster.discovery.instance.Health;
 import dev.muster.discovery.instance.Instance;
 import dev.muster.discovery.instance.OriginMark;
 import dev.muster.discovery.instance.Safeguards;
+import dev.muster.outbound.NacosApi;
 import dev.muster.outbound.RemoteException;
 import dev.muster.outbound.RemoteResponse;
 import dev.muster.outbound.RemoteServer;
@@ -72,11 +73,10 @@ public final class NacosRemote implements RemoteRegistry {
   /** What Nacos 3 responds for a route that it lacks. Only 500 can also be a passing failure. */
   private static final Set<Integer> NO_ROUTE = Set.of(404, 410, 500, 501);
 
-  private final RemoteServer server;
+  private final NacosApi<RemoteResponse> server;
   private final String namespace;
   private final long leaseMillis;
   private final ListingCache cache = new ListingCache();
-  private final NacosVersion version = new NacosVersion();
 
   /**
    * The copies that have been edited, by service and id. A copy stays in the set while it is
@@ -90,8 +90,8 @@ public final class NacosRemote implements RemoteRegistry {
   /** The release of a Nacos 1 or 2, empty if it is hidden, or null if it must be asked for. */
   private volatile @Nullable String release;
 
-  public NacosRemote(RemoteServer server, BridgeSettings settings) {
-    this.server = server;
+  public NacosRemote(RemoteServer server, String credential, BridgeSettings settings) {
+    this.server = new NacosApi<>(server, credential, settings.remoteNamespace());
     this.namespace = settings.remoteNamespace().isEmpty() ? "public" : settings.remoteNamespace();
     this.leaseMillis = Math.max(LEASE_MILLIS_MIN, settings.exportRetainSeconds() * 1_000L);
   }
@@ -99,9 +99,10 @@ public final class NacosRemote implements RemoteRegistry {
   @Override
   public Listing list() {
     RemoteResponse response =
-        version.read(
-            () -> server.get("/v1/ns/catalog/services" + CATALOG_QUERY, namespace),
-            () -> server.get("/v3/admin/ns/service/list" + CATALOG_QUERY, namespace));
+        server.list(
+            "/v1/ns/catalog/services" + CATALOG_QUERY,
+            "/v3/admin/ns/service/list" + CATALOG_QUERY,
+            namespace);
     Listing listing = cache.convert(response, this::convert);
     edited =
         listing.instances().stream()
@@ -117,11 +118,11 @@ public final class NacosRemote implements RemoteRegistry {
   }
 
   private Listing convert(RemoteResponse response) {
-    JsonNode services = response.json(version.isV3() ? "/data/pageItems" : "");
+    JsonNode services = response.json(server.isV3() ? "/data/pageItems" : "");
     if (!services.isArray()) {
       throw response.failure("an unexpected response: check the URL and the type");
     }
-    if (version.isV3() && services.size() < response.json("/data/totalCount").asInt()) {
+    if (server.isV3() && services.size() < response.json("/data/totalCount").asInt()) {
       throw response.failure("an incomplete list");
     }
     var listing = new ListingBuilder();
@@ -133,7 +134,7 @@ public final class NacosRemote implements RemoteRegistry {
         for (JsonNode host : cluster.getValue().path("hosts")) {
           if (host instanceof ObjectNode fields) {
             fields.put("clusterName", cluster.getKey()).remove("instanceId");
-            fields.set("healthy", host.path(version.isV3() ? "healthy" : "valid"));
+            fields.set("healthy", host.path(server.isV3() ? "healthy" : "valid"));
             listing.addAll(convert(service, fields));
           }
         }
@@ -180,7 +181,7 @@ public final class NacosRemote implements RemoteRegistry {
         .put(UNHEALTHY_AFTER, Long.toString(leaseMillis))
         .put(REMOVED_AFTER, Long.toString(leaseMillis))
         .remove("preserved.heart.beat.interval");
-    if (version.isV3()) {
+    if (server.isV3()) {
       write(
           () -> register(path(V1, "", copy), CopyEdits.sealWithOtherGenerator(host)),
           () -> registerWithId(V3_CLIENT, copy, host));
@@ -230,8 +231,8 @@ public final class NacosRemote implements RemoteRegistry {
    * instance, so its other servers would never list the copy.
    */
   private void write(Supplier<RemoteResponse> v1, Supplier<RemoteResponse> v3) {
-    RemoteResponse response = lacksV1 && version.isV3() ? null : v1.get();
-    if (response == null || (version.isV3() && NO_ROUTE.contains(response.status()))) {
+    RemoteResponse response = lacksV1 && server.isV3() ? null : v1.get();
+    if (response == null || (server.isV3() && NO_ROUTE.contains(response.status()))) {
       lacksV1 = response == null || response.status() != 500;
       response = v3.get();
     }
@@ -256,9 +257,9 @@ public final class NacosRemote implements RemoteRegistry {
         RemoteServer.encode(
             "weight=%s&enabled=%s&metadata=%s&ephemeral=",
             host.path("weight").asText(), host.path("enabled").asText(), host.path("metadata"));
-    RemoteResponse response = server.sendForm("POST", path, form + true);
+    RemoteResponse response = server.postForm(path, form + true);
     // Nacos rejects an ephemeral instance in a persistent service.
-    return response.status() == 400 ? server.sendForm("POST", path, form + false) : response;
+    return response.status() == 400 ? server.postForm(path, form + false) : response;
   }
 
   @Override
@@ -279,7 +280,7 @@ public final class NacosRemote implements RemoteRegistry {
 
   /** Reads the instance under a copy's id. Its mark is its own, and not inherited from an edit. */
   private RemoteResponse read(RemoteInstance copy) {
-    String path = path(adminApi(), "", copy);
+    String path = path(server.adminPath(), "", copy);
     RemoteResponse current = server.send("GET", path, "");
     if (current.isMissing() || !(isEdited(copy) || CopyEdits.isInherited(host(current)))) {
       return current;
@@ -311,7 +312,7 @@ public final class NacosRemote implements RemoteRegistry {
     ObjectNode host = host(copy.service(), copy.instance()).retain("ip", "port", "clusterName");
     String query = RemoteServer.encode("&instances=%s&metadata=%s", "[" + host + "]", keys);
     CopyWrites.requireAccepted(
-        server.send("DELETE", path(adminApi(), "/metadata/batch", copy) + query, ""));
+        server.send("DELETE", path(server.adminPath(), "/metadata/batch", copy) + query, ""));
   }
 
   /**
@@ -355,16 +356,12 @@ public final class NacosRemote implements RemoteRegistry {
   }
 
   private JsonNode host(RemoteResponse instance) {
-    return CopyWrites.requireAccepted(instance).json(version.isV3() ? "/data" : "");
+    return server.data(CopyWrites.requireAccepted(instance), "");
   }
 
   /** Returns an instance as Muster's Nacos API would list it. */
   private ObjectNode host(String service, Instance instance) {
     return NacosInstances.encode(ServiceId.of(namespace, service), instance);
-  }
-
-  private String adminApi() {
-    return version.isV3() ? "/v3/admin" : V1;
   }
 
   /** Returns the path and the query that address a copy. */

@@ -129,8 +129,12 @@ public class BridgePreviewService {
         return Versioned.at(
             state.revision(), new BridgePreview(instances, problems, List.of(), null));
       }
-      String recordId = stored != null && stored.settings().hasSameRemote(settings) ? FollowedServers.recordId(stored) : "none";
-      var target = new FollowPlan.Target(key.namespace(), key.name(), recordId, 0, false, settings.config());
+      String recordId =
+          stored != null && stored.settings().hasSameRemote(settings)
+              ? FollowedServers.recordId(stored)
+              : "none";
+      var target =
+          new FollowPlan.Target(key.namespace(), key.name(), recordId, 0, false, settings.config());
       RemoteKeys keys = connector.keys(settings, credential);
       var plan = FollowPlan.read(pipeline, state, target, keys, force ? Long.MAX_VALUE : 0);
       List<KeyChange> changes =

@@ -1,21 +1,20 @@
 package dev.muster.migration.compare;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.muster.outbound.ApiResponse;
+import dev.muster.outbound.HttpApi;
+import dev.muster.outbound.RemoteServer;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.URI;
-import java.net.URLEncoder;
 import java.net.http.HttpClient;
 import java.net.http.HttpConnectTimeoutException;
 import java.net.http.HttpHeaders;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.time.Duration;
-import java.util.Base64;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -24,7 +23,6 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Function;
-import java.util.stream.Stream;
 import javax.net.ssl.SSLException;
 
 /**
@@ -40,11 +38,12 @@ public record ComparedServer(
     List<URI> urls,
     HttpClient http,
     Duration timeout,
-    Function<URI, Map<String, String>> headers) {
+    Function<URI, Map<String, String>> headers)
+    implements HttpApi<ComparedServer.Response> {
   static final int RESPONSE_BYTES_MAX = 64 << 20;
 
   private static final int ATTEMPTS_MAX = 10;
-  private static final ObjectMapper JSON = new ObjectMapper();
+  private static final ObjectMapper MAPPER = new ObjectMapper();
 
   ComparedServer withBasePath(String path) {
     return new ComparedServer(
@@ -70,26 +69,24 @@ public record ComparedServer(
 
   /** Authenticates with {@code USER:PASSWORD} or a bearer token, unless the text is empty. */
   ComparedServer authenticated(String credentials) {
-    if (credentials.contains(":")) {
-      return with(
-          "Authorization",
-          "Basic " + Base64.getEncoder().encodeToString(credentials.getBytes(UTF_8)));
+    return with(_ -> RemoteServer.basicOrBearer(credentials));
+  }
+
+  /** A comparison only reads, apart from a login. */
+  @Override
+  public Response send(
+      String method,
+      String path,
+      String contentType,
+      String body,
+      Map<String, String> extraHeaders) {
+    var request = HttpRequest.newBuilder();
+    if (!method.equals("GET")) {
+      request
+          .header("Content-Type", contentType)
+          .method(method, HttpRequest.BodyPublishers.ofString(body));
     }
-    return credentials.isEmpty() ? this : with("Authorization", "Bearer " + credentials);
-  }
-
-  /** Reads a path, in which each {@code %s} stands for a percent-encoded argument. */
-  Response get(String path, Object... arguments) {
-    return send(encode(path, arguments), HttpRequest.newBuilder());
-  }
-
-  /** Posts a login form. All other requests are reads. */
-  Response logIn(String path, String form, Object... arguments) {
-    return send(
-        path,
-        HttpRequest.newBuilder()
-            .header("Content-Type", "application/x-www-form-urlencoded")
-            .POST(HttpRequest.BodyPublishers.ofString(encode(form, arguments))));
+    return with(_ -> extraHeaders).send(path, request);
   }
 
   private Response send(String path, HttpRequest.Builder request) {
@@ -135,7 +132,7 @@ public record ComparedServer(
 
   private Response exchange(URI url, HttpRequest.Builder request)
       throws InterruptedException, ExecutionException, TimeoutException {
-    request.uri(url).header("User-Agent", "muster-compare").header("Accept", "application/json");
+    request.uri(url).header("User-Agent", "muster-compare").header("Accept", JSON);
     try {
       headers.apply(url).forEach(request::setHeader);
     } catch (IllegalArgumentException mayContainCredentials) {
@@ -176,15 +173,8 @@ public record ComparedServer(
     return URI.create(base.toString().replaceFirst("/+$", "") + path);
   }
 
-  static String encode(String template, Object... arguments) {
-    return template.formatted(
-        Stream.of(arguments)
-            .map(each -> URLEncoder.encode(each.toString(), UTF_8).replace("+", "%20"))
-            .toArray());
-  }
-
-  /** A complete response. Its content is available only if the status is 200. */
-  static final class Response {
+  /** A response, which is a success only if its status is 200. */
+  public static final class Response implements ApiResponse {
     private final String server;
     private final URI url;
     private final int status;
@@ -203,19 +193,17 @@ public record ComparedServer(
       return status == 200;
     }
 
-    boolean isDenied() {
-      return status == 401 || status == 403;
-    }
-
-    boolean isMissing() {
-      return status == 404;
+    @Override
+    public int status() {
+      return status;
     }
 
     String header(String name) {
       return headers.firstValue(name).orElse("");
     }
 
-    byte[] bytes() {
+    @Override
+    public byte[] bytes() {
       if (status == 401) {
         throw new ReadException(failure("HTTP 401").getMessage() + " Check the credentials.", true);
       }
@@ -225,10 +213,10 @@ public record ComparedServer(
       return body;
     }
 
-    /** Returns the JSON at a pointer. Fails if it is missing, as in another product's response. */
-    JsonNode json(String pointer) {
+    @Override
+    public JsonNode json(String pointer) {
       try {
-        JsonNode json = JSON.readTree(bytes()).at(pointer);
+        JsonNode json = MAPPER.readTree(bytes()).at(pointer);
         if (json.isMissingNode() || json.isNull()) {
           throw failure("an unexpected response");
         }

@@ -1,6 +1,7 @@
 package dev.muster.migration.compare;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.muster.outbound.RemoteServer;
 import java.net.URI;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -33,7 +34,7 @@ public record MusterNamespace(ComparedServer server, String namespace) {
 
   /** Returns the base of a protocol's routes, such as {@code /spring}. */
   ComparedServer adapter(String path) {
-    return server.withBasePath(ComparedServer.encode("/ns/%s", namespace) + path);
+    return server.withBasePath(RemoteServer.encode("/ns/%s", namespace) + path);
   }
 
   /**

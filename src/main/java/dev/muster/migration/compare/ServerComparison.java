@@ -1,22 +1,17 @@
 package dev.muster.migration.compare;
 
-import dev.muster.concurrent.Threads;
 import dev.muster.migration.compare.ComparisonPlan.Query;
 import dev.muster.migration.compare.ComparisonReport.Difference;
 import dev.muster.migration.compare.ComparisonReport.Unreadable;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
-import java.util.Queue;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
-import java.util.concurrent.ExecutorService;
 import java.util.function.BiConsumer;
 import java.util.function.Predicate;
+import java.util.stream.Gatherers;
 import org.jspecify.annotations.Nullable;
 
 /** Runs a plan's queries on both servers and collects the differences. */
@@ -29,12 +24,18 @@ public final class ServerComparison {
   private final boolean showSecrets;
   private final List<Difference> differences = new ArrayList<>();
   private final List<Unreadable> unreadable = new ArrayList<>();
+  private int finished;
   private int subjects;
   private int values;
 
+  /** The result of a query on both servers. */
+  private sealed interface Outcome {}
+
   private record Responses(
-      Map<String, Map<String, ComparedValue>> old,
-      Map<String, Map<String, ComparedValue>> muster) {}
+      Map<String, Map<String, ComparedValue>> old, Map<String, Map<String, ComparedValue>> muster)
+      implements Outcome {}
+
+  private record Failure(Unreadable query) implements Outcome {}
 
   private ServerComparison(boolean showSecrets) {
     this.showSecrets = showSecrets;
@@ -58,43 +59,33 @@ public final class ServerComparison {
       ComparisonPlan plan, Predicate<String> isExcluded, BiConsumer<Integer, Integer> progress) {
     List<Query> queries =
         plan.queries().stream().filter(each -> !isExcluded.test(each.name())).toList();
-    ExecutorService readers = Threads.fixedPool("muster-compare", QUERIES_IN_FLIGHT_MAX);
-    try {
-      Queue<CompletableFuture<Responses>> inFlight = new ArrayDeque<>();
-      for (int done = 0; done < queries.size(); done++) {
-        while (inFlight.size() < Math.min(QUERIES_IN_FLIGHT_MAX, queries.size() - done)) {
-          var read = queries.get(done + inFlight.size()).read();
-          inFlight.add(
-              CompletableFuture.supplyAsync(
-                  () -> new Responses(read.apply(plan.old()), read.apply(plan.muster())), readers));
-        }
-        add(queries.get(done), inFlight.remove());
-        progress.accept(done + 1, queries.size());
-      }
-    } finally {
-      readers.shutdownNow();
-    }
+    queries.stream()
+        .gather(Gatherers.mapConcurrent(QUERIES_IN_FLIGHT_MAX, query -> read(plan, query)))
+        .forEachOrdered(outcome -> {
+          switch (outcome) {
+            case Responses responses -> add(responses);
+            case Failure(Unreadable query) -> unreadable.add(query);
+          }
+          progress.accept(++finished, queries.size());
+        });
     int excluded = plan.queries().size() - queries.size();
     return new ComparisonReport(
         plan.coverage(), subjects, values, excluded, differences, unreadable);
   }
 
-  private void add(Query query, CompletableFuture<Responses> pending) {
-    Responses responses;
+  private static Outcome read(ComparisonPlan plan, Query query) {
     try {
-      responses = pending.join();
-    } catch (CompletionException e) {
-      if (!(e.getCause() instanceof ReadException failure)) {
-        throw e;
-      }
+      return new Responses(query.read().apply(plan.old()), query.read().apply(plan.muster()));
+    } catch (ReadException failure) {
       if (failure.isFatal()) {
         throw failure;
       }
-      unreadable.add(
-          new Unreadable(
-              SecretDetector.withoutUserInfo(query.name()), String.valueOf(failure.getMessage())));
-      return;
+      String name = SecretDetector.withoutUserInfo(query.name());
+      return new Failure(new Unreadable(name, String.valueOf(failure.getMessage())));
     }
+  }
+
+  private void add(Responses responses) {
     BridgeCopies.pair(responses.old, responses.muster);
     for (String subject : union(responses.old, responses.muster)) {
       compare(

@@ -67,7 +67,7 @@ class PartialRepliesTest {
 
   @Test
   void nacosListFailsUnlessItsPagesAreComplete() {
-    var keys = new NacosKeys(RemoteServer.nacos(http, url, ""), "", List.of());
+    var keys = new NacosKeys(RemoteServer.nacos(http, url), "", "", List.of());
     bodies.put("pageNo=1&", PAGE.formatted("a"));
     assertThrows(RemoteException.class, () -> list(keys));
     bodies.put("pageNo=2&", PAGE.formatted("a"));

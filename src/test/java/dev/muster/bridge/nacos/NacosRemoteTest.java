@@ -112,7 +112,10 @@ class NacosRemoteTest {
   }
 
   private static RemoteRegistry open(StubServer server) {
-    return new NacosRemote(RemoteServer.nacos(server.http, server.url(), ""), BridgeSettings.of(BridgeSettings.Type.NACOS, server.url()));
+    return new NacosRemote(
+        RemoteServer.nacos(server.http, server.url()),
+        "",
+        BridgeSettings.of(BridgeSettings.Type.NACOS, server.url()));
   }
 
   private static void removeFirstHost(StubServer server) {

@@ -69,7 +69,8 @@ class RemoteRegistriesTest {
   }
 
   private RemoteRegistry open(BridgeSettings.Type type, String path) {
-    return connector.registry(BridgeSettings.of(type, "http://127.0.0.1:" + RestAssured.port + path), "");
+    return connector.registry(
+        BridgeSettings.of(type, "http://127.0.0.1:" + RestAssured.port + path), "");
   }
 
   private static RemoteInstance copy(RemoteRegistry registry, String service, Health health) {
