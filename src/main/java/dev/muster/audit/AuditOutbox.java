@@ -3,21 +3,19 @@ package dev.muster.audit;
 import dev.muster.concurrent.ExponentialBackoff;
 import dev.muster.store.core.Bytes;
 import dev.muster.store.core.Change;
-import dev.muster.store.core.Command;
 import dev.muster.store.core.Node;
 import dev.muster.store.core.NodeLifetime;
 import dev.muster.store.core.Path;
-import dev.muster.store.core.Reply;
-import dev.muster.store.leader.LeaderTask;
-import dev.muster.store.leader.LeaderTerm;
-import dev.muster.store.replicated.ReplicatedStore;
+import dev.muster.store.core.State;
+import dev.muster.store.leader.Job;
+import dev.muster.store.leader.Leadership;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.function.Function;
 
 /**
@@ -28,7 +26,7 @@ import java.util.function.Function;
  * <p>Delivery is at least once: after a change of leader, both leaders may have written an event.
  * The duplicates have the same revision.
  */
-public final class AuditOutbox implements LeaderTask {
+public final class AuditOutbox extends Job {
   static final int BATCH_MAX = 100;
 
   /** The delay after the first failure. It doubles with each further failure. */
@@ -41,29 +39,19 @@ public final class AuditOutbox implements LeaderTask {
   private static final String PREFIX = "act-";
   private static final String OUTCOME = "outcome";
 
-  private final ReplicatedStore store;
   private final Function<List<AuditEntry>, CompletableFuture<Void>> auditLog;
-
-  /**
-   * This field and the following ones are guarded by this, because futures complete on other
-   * threads.
-   */
-  private LeaderTerm leaderTerm = new LeaderTerm(0);
-
-  private long termMillis;
-  private long nextAttemptMillis;
   private int failures;
 
   /** The newest event written in this term. It is not written again if only its deletion failed. */
   private String lastWritten = "";
 
   /**
-   * Creates the task. The function must write all entries or none, and complete once they are
+   * Creates the job. The function must write all entries or none, and complete once they are
    * fsynced.
    */
   public AuditOutbox(
-      ReplicatedStore store, Function<List<AuditEntry>, CompletableFuture<Void>> auditLog) {
-    this.store = store;
+      Leadership leader, Function<List<AuditEntry>, CompletableFuture<Void>> auditLog) {
+    super(leader, "the writing of audit events");
     this.auditLog = auditLog;
   }
 
@@ -94,49 +82,48 @@ public final class AuditOutbox implements LeaderTask {
   }
 
   @Override
-  public synchronized void begin(LeaderTerm term) {
-    leaderTerm = term;
-    nextAttemptMillis = 0;
-    failures = 0;
-    lastWritten = "";
+  protected boolean isDue(State state) {
+    return !state.tree().children(PATH).isEmpty()
+        && millisSinceEnd() >= ExponentialBackoff.pauseMillis(failures, RETRY_MILLIS, RETRY_MILLIS_MAX);
   }
 
   @Override
-  public void end() {}
-
-  @Override
-  public synchronized void tick(long elapsedMillis) {
-    termMillis = elapsedMillis;
-    Node events = store.local().tree().find(PATH);
-    if (events == null || events.children().isEmpty() || termMillis < nextAttemptMillis) {
-      return;
-    }
-    nextAttemptMillis = Long.MAX_VALUE; // Only one batch is in flight.
-    LeaderTerm term = leaderTerm;
-    List<String> names = events.children().keySet().stream().limit(BATCH_MAX).toList();
-    boolean isFull = events.children().size() > AuditLimits.OUTBOX_EVENTS_MAX;
-    // Starting from a completed future turns any exception into a retry.
-    var _ =
-        CompletableFuture.completedFuture(events)
-            .thenCompose(all -> write(all, names))
-            .thenApply(done -> {
-              markWritten(term, names.get(names.size() - 1));
-              return List.<Change>of();
-            })
-            .exceptionally(failure -> dropIfFull(names.size(), isFull, failure))
-            .thenCompose(changes -> store.submit(deletion(term, names, changes)))
-            .whenComplete((reply, failure) -> finishBatch(term, reply instanceof Reply.Done));
-  }
-
-  private CompletableFuture<Void> write(Node events, List<String> names) {
-    List<AuditEntry> entries = new ArrayList<>();
-    for (String name : names) {
-      Node event = events.child(name);
-      if (event != null && name.compareTo(lastWritten) > 0) {
-        entries.add(toEntry(event));
+  protected void run(State state) {
+    failures++; // Until the batch is deleted.
+    Map<String, Node> events = state.tree().children(PATH);
+    List<String> names = events.keySet().stream().limit(BATCH_MAX).toList();
+    List<Change> changes = new ArrayList<>();
+    names.forEach(name -> changes.add(new Change.Delete(PATH.child(name))));
+    if (!write(events, names)) {
+      if (events.size() <= AuditLimits.OUTBOX_EVENTS_MAX) {
+        return;
       }
+      // The outbox is full, so one event that reports the loss replaces the batch.
+      Map<String, String> count = AuditLog.countFacts(names.size());
+      changes.addAll(
+          recordSuccess(new AuditedOperation(AuditLine.LOSS_ACTION, "audit", "", "", "", count)));
     }
-    return entries.isEmpty() ? CompletableFuture.completedFuture(null) : auditLog.apply(entries);
+    if (leader.commit(List.of(), changes)) {
+      failures = 0;
+    }
+  }
+
+  /** Returns whether the events are fsynced. The audit log reports its own failures. */
+  private boolean write(Map<String, Node> events, List<String> names) {
+    try {
+      List<AuditEntry> entries =
+          names.stream()
+              .filter(name -> name.compareTo(lastWritten) > 0)
+              .map(name -> toEntry(Objects.requireNonNull(events.get(name))))
+              .toList();
+      if (!entries.isEmpty()) {
+        auditLog.apply(entries).join();
+      }
+      lastWritten = names.getLast();
+      return true;
+    } catch (RuntimeException _) {
+      return false;
+    }
   }
 
   static AuditEntry toEntry(Node node) {
@@ -155,39 +142,5 @@ public final class AuditOutbox implements LeaderTask {
         null,
         node.stat().createdRevision(),
         facts);
-  }
-
-  /**
-   * Handles a failed write. Rethrows the failure to retry the batch or, if the outbox is full,
-   * replaces the batch with one event that reports how many were lost.
-   */
-  private static List<Change> dropIfFull(int count, boolean isFull, Throwable failure) {
-    if (!isFull) {
-      throw new CompletionException(failure);
-    }
-    return recordSuccess(
-        new AuditedOperation(
-            AuditLine.LOSS_ACTION, "audit", "", "", "", AuditLog.countFacts(count)));
-  }
-
-  private static Command deletion(LeaderTerm term, List<String> names, List<Change> extraChanges) {
-    List<Change> changes = new ArrayList<>(extraChanges.size() + names.size());
-    names.forEach(name -> changes.add(new Change.Delete(PATH.child(name))));
-    changes.addAll(extraChanges);
-    return new Command.Transact(List.of(term.fence()), changes);
-  }
-
-  private synchronized void markWritten(LeaderTerm term, String newest) {
-    if (term.equals(leaderTerm)) {
-      lastWritten = newest;
-    }
-  }
-
-  private synchronized void finishBatch(LeaderTerm term, boolean succeeded) {
-    if (term.equals(leaderTerm)) {
-      failures = succeeded ? 0 : failures + 1;
-      long pauseMillis = ExponentialBackoff.pauseMillis(failures, RETRY_MILLIS, RETRY_MILLIS_MAX);
-      nextAttemptMillis = succeeded ? 0 : termMillis + pauseMillis;
-    }
   }
 }

@@ -8,8 +8,8 @@ import dev.muster.boot.observe.CapacityMetrics;
 import dev.muster.boot.observe.NotificationMetrics;
 import dev.muster.boot.observe.ProtectionMetrics;
 import dev.muster.boot.observe.RolloutMetrics;
-import dev.muster.bridge.engine.BridgeScheduler;
-import dev.muster.bridge.follow.FollowScheduler;
+import dev.muster.bridge.engine.BridgeJobs;
+import dev.muster.bridge.follow.FollowJob;
 import dev.muster.bridge.follow.RegionLag;
 import dev.muster.bridge.remote.BridgeConnector;
 import dev.muster.compat.consul.agent.NodeCheckPropagation;
@@ -17,11 +17,12 @@ import dev.muster.compat.consul.kv.SessionReaper;
 import dev.muster.compat.zookeeper.EnsembleConfig;
 import dev.muster.compat.zookeeper.ZnodeSessions;
 import dev.muster.concurrent.Scheduler;
+import dev.muster.concurrent.Threads;
 import dev.muster.config.application.process.Contacts;
 import dev.muster.config.application.process.Presence;
 import dev.muster.config.application.process.ProcessReaper;
 import dev.muster.config.change.ChangedItems;
-import dev.muster.config.change.request.ScheduledRequests;
+import dev.muster.config.change.request.ScheduledRequest;
 import dev.muster.config.history.EvictingStore;
 import dev.muster.config.history.HistoryReaper;
 import dev.muster.config.history.UnfinishedChangeReaper;
@@ -40,7 +41,7 @@ import dev.muster.discovery.instance.InstanceKey;
 import dev.muster.discovery.instance.InstanceLimits;
 import dev.muster.discovery.protection.LeaseMonitor;
 import dev.muster.discovery.registration.OverrideReaper;
-import dev.muster.gitsource.SourceScheduler;
+import dev.muster.gitsource.SourceJob;
 import dev.muster.gitsource.git.GitClient;
 import dev.muster.outbound.OutboundHttp;
 import dev.muster.outbound.Prometheus;
@@ -49,9 +50,12 @@ import dev.muster.service.config.rollout.RegisteredInstances;
 import dev.muster.store.core.Limits;
 import dev.muster.store.leader.HeartbeatRelay;
 import dev.muster.store.leader.Heartbeats;
+import dev.muster.store.leader.JobRunner;
 import dev.muster.store.leader.LeaderTasks;
+import dev.muster.store.leader.Leadership;
 import dev.muster.store.leader.NodeReaper;
 import dev.muster.store.leader.ReportingStore;
+import dev.muster.store.leader.Schedule;
 import dev.muster.store.leader.SessionExpiry;
 import dev.muster.store.memory.Heap;
 import dev.muster.store.raft.DataDirectory;
@@ -96,6 +100,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ForkJoinPool;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.eclipse.microprofile.config.ConfigProvider;
 import org.jboss.logging.Logger;
@@ -113,6 +118,8 @@ class StoreProducer {
 
   /** This node's store and leader tasks, which start and stop together. */
   static final class ClusterNode {
+    private static final Executor JOB_THREADS = Threads.virtual("muster-job");
+
     final RaftStore raftStore;
     final EvictingStore store;
     final ReportingStore taskStore;
@@ -155,14 +162,17 @@ class StoreProducer {
       AcceptGates.INSTANCE.onBacklog(heartbeats::reportOverload);
       this.webhooks = new Dispatcher(taskStore, webhookSender);
       this.regionLag = new RegionLag(store, raft.peers());
-      this.rollbacks = new AutomaticRollback(taskStore, new Secrets(masterKeys));
+      var secrets = new Secrets(masterKeys);
+      this.rollbacks = new AutomaticRollback(taskStore, secrets);
       Executor worker = task -> Infrastructure.getDefaultWorkerPool().execute(task);
       MetricSource metrics =
           new PrometheusMetrics(
-              store, new Credentials(new Secrets(masterKeys)), prometheus, worker);
+              store, new Credentials(secrets), prometheus, worker);
       var contacts = new Contacts(clock::monotonicMillis);
 
-      var upgrade = new Upgrade(raft, new Secrets(masterKeys), worker);
+      var encryptor = new Encryptor(taskStore, masterKeys, plainTexts);
+      var upgrade = new Upgrade(raft, secrets, worker);
+      // Jobs that parse or scan much get platform threads, because virtual ones are not time-sliced.
       this.leaderTasks =
           new LeaderTasks(
               raft,
@@ -171,19 +181,19 @@ class StoreProducer {
                   upgrade,
                   leaseMonitor, // Must precede the session expiry.
                   expiry,
-                  new HandoverTask(taskStore),
-                  new SessionReaper(taskStore),
-                  new NodeCheckPropagation(taskStore),
-                  new EnsembleConfig(taskStore, () -> taskStore.status().members()),
-                  new CriticalReaper(taskStore, clock),
-                  new OverrideReaper(taskStore),
-                  new NodeReaper(
-                      taskStore,
+                  job(HandoverTask::new),
+                  job(SessionReaper::new),
+                  job(NodeCheckPropagation::new),
+                  job(leader -> new EnsembleConfig(leader, () -> store.status().members())),
+                  job(leader -> new CriticalReaper(leader, clock)),
+                  job(OverrideReaper::new),
+                  job(leader -> new NodeReaper(
+                      leader,
                       path -> path.isAtOrUnder(InstanceKey.SERVICES),
                       zookeeper.containerGrace().toMillis(),
-                      clock),
-                  new HistoryReaper(taskStore, clock),
-                  new UnfinishedChangeReaper(taskStore),
+                      clock)),
+                  job(leader -> new HistoryReaper(leader, clock)),
+                  job(UnfinishedChangeReaper::new),
                   new RolloutProgress(
                       taskStore,
                       new RegisteredInstances(),
@@ -203,32 +213,39 @@ class StoreProducer {
                       new Signals(metrics, requests, clock),
                       contacts,
                       worker),
-                  new ProcessReaper(
-                      taskStore,
+                  job(worker, leader -> new ProcessReaper(
+                      leader,
                       new RegisteredInstances(),
                       () -> Presence.collect(store, raft.peers()).thenApply(contacts::add),
-                      expiry::silenceClockMillis),
-                  new RejectionMonitor(taskStore, new RegisteredInstances()),
-                  new SourceScheduler(taskStore, new Secrets(masterKeys), git),
-                  new BridgeScheduler(taskStore, bridgeConnector, instanceLimits),
-                  new FollowScheduler(
-                      taskStore, new Secrets(masterKeys), bridgeConnector, regionLag),
-                  new MasterKeyRotation(taskStore, masterKeys),
-                  new EncryptionTask(new Encryptor(taskStore, masterKeys, plainTexts), worker),
-                  new ScheduledRequests(taskStore, new Secrets(masterKeys), clock),
-                  new ServiceMonitor(taskStore, clock),
-                  new HistoryRecorder(taskStore, clock, leaseMonitor::hasExpired),
-                  webhooks,
+                      expiry::silenceClockMillis)),
+                  job(worker, leader -> new RejectionMonitor(leader, new RegisteredInstances())),
+                  SourceJob.runner(taskStore, secrets, git, clock::millis, Threads.perTask("muster-git-sync")),
+                  BridgeJobs.runner(taskStore, bridgeConnector, instanceLimits, clock, Threads.cachedPool("muster-bridge")),
+                  FollowJob.runner(taskStore, secrets, bridgeConnector, regionLag, Threads.cachedPool("muster-bridge-config")),
+                  job(worker, leader -> new MasterKeyRotation(leader, masterKeys)),
+                  job(worker, leader -> new EncryptionTask(leader, encryptor)),
+                  job(leader -> ScheduledRequest.all(leader, secrets, clock)),
+                  job(leader -> new ServiceMonitor(leader, clock)),
+                  job(leader -> new HistoryRecorder(leader, clock, leaseMonitor::hasExpired)),
+                  webhooks.runner(JOB_THREADS),
                   // Must come after the tasks that add audit events.
-                  new AuditOutbox(
-                      taskStore,
+                  job(leader -> new AuditOutbox(
+                      leader,
                       entries ->
                           auditLog
                               .get()
-                              .recordDurably(entries.stream().map(this::withItems).toList()))));
+                              .recordDurably(entries.stream().map(this::withItems).toList())))));
       heartbeats.start();
       leaderTasks.start();
       lagExchange.repeat(RegionLag.EXCHANGE_INTERVAL, regionLag::exchange);
+    }
+
+    private JobRunner job(Function<Leadership, Schedule> job) {
+      return job(JOB_THREADS, job);
+    }
+
+    private JobRunner job(Executor threads, Function<Leadership, Schedule> job) {
+      return new JobRunner(taskStore, threads, job);
     }
 
     private AuditEntry withItems(AuditEntry entry) {

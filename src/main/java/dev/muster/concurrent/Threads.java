@@ -26,6 +26,14 @@ public final class Threads {
     return task -> create(name, task).start();
   }
 
+  /**
+   * Returns an executor that starts a virtual thread for each task. Such threads are not
+   * time-sliced, so the tasks must not compute for long.
+   */
+  public static Executor virtual(String name) {
+    return task -> Thread.ofVirtual().name(name).start(task);
+  }
+
   /** Returns a pool that starts a thread whenever none is idle. The caller must limit its tasks. */
   public static ExecutorService cachedPool(String name) {
     return Executors.newCachedThreadPool(task -> create(name, task));

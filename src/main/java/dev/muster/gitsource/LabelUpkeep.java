@@ -11,10 +11,10 @@ import dev.muster.config.rollout.ChangeRollout;
 import dev.muster.config.secret.Secrets;
 import dev.muster.gitsource.git.Commit;
 import dev.muster.store.core.Change;
-import dev.muster.store.core.Node;
 import dev.muster.store.core.State;
 import dev.muster.store.leader.GuardedStore;
-import dev.muster.store.leader.LeaderTerm;
+import dev.muster.store.leader.Job;
+import dev.muster.store.leader.Leadership;
 import dev.muster.store.namespace.NamespaceNodes;
 import dev.muster.store.replicated.ReplicatedStore;
 import java.util.ArrayList;
@@ -22,83 +22,78 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.Executor;
+import java.util.function.Supplier;
 import org.jboss.logging.Logger;
 
 /**
  * The work on labels that needs no sync, and so also covers a branch that is unchanged, broken or
  * unreachable. It encrypts the copies of their owners' secrets, converts the labels that have items
- * of their own to {@link SharedLabel}s, and frees the files of deleted ones. An instance serves one
- * leader term.
+ * of their own to {@link SharedLabel}s, and frees the files of deleted ones.
  */
-final class LabelUpkeep {
+final class LabelUpkeep extends Job {
   private static final Logger LOG = Logger.getLogger(LabelUpkeep.class);
 
   private final ReplicatedStore store;
   private final Secrets secrets;
-  private final Executor threads;
+  private final Supplier<Map<String, String>> owners;
 
-  private volatile boolean running;
-  private volatile long checkedRevision;
-  private volatile long retryAtMillis;
+  /** The labels to check, each with its owner. */
+  private Map<String, String> due = Map.of();
+
+  private long checkedRevision;
+  private boolean isComplete = true;
 
   private record SecretsSince(String owner, long revision) {}
 
-  LabelUpkeep(ReplicatedStore store, LeaderTerm term, Secrets secrets, Executor threads) {
-    this.store = new GuardedStore(store, term.fence());
+  /**
+   * Creates the job.
+   *
+   * @param owners returns the owner of each label's namespace
+   */
+  LabelUpkeep(Leadership leader, Secrets secrets, Supplier<Map<String, String>> owners) {
+    super(leader, "the upkeep of labels");
+    this.store = new GuardedStore(leader.store(), leader.fence());
     this.secrets = secrets;
-    this.threads = threads;
+    this.owners = owners;
   }
 
-  /**
-   * Starts a check of the labels whose items, or whose owner's items, have changed since the last
-   * one.
-   *
-   * @param owners the owner of each label's namespace
-   */
-  void tick(State state, Map<String, String> owners, long termMillis) {
-    if (running || termMillis < retryAtMillis) {
-      return;
+  /** A label is checked when its items, or its owner's items, have changed since the last check. */
+  @Override
+  protected boolean isDue(State state) {
+    if (!isComplete && millisSinceStart() < SourceJob.RETRY_MILLIS) {
+      return false;
     }
-    Map<String, String> due = new HashMap<>(owners);
+    due = new HashMap<>(owners.get());
     due.entrySet().removeIf(at -> isChecked(state, at.getKey()) && isChecked(state, at.getValue()));
-    Node shared = state.tree().find(NamespaceNodes.LABELS);
-    Set<String> swept =
-        shared == null || Namespaces.listRevision(state) <= checkedRevision
-            ? Set.of()
-            : shared.children().keySet();
-    if (!due.isEmpty() || !swept.isEmpty()) {
-      running = true;
-      threads.execute(() -> check(state, due, swept, termMillis));
-    }
+    return !due.isEmpty() || !ownersToSweep(state).isEmpty();
   }
 
   private boolean isChecked(State state, String namespace) {
     return state.tree().subtreeRevision(NamespaceNodes.configs(namespace)) <= checkedRevision;
   }
 
-  private void check(State state, Map<String, String> due, Set<String> swept, long termMillis) {
-    try {
-      Map<SecretsSince, List<String>> found = new HashMap<>();
-      boolean isComplete = true;
-      for (var label : due.entrySet()) {
-        long since = isChecked(state, label.getKey()) ? checkedRevision : 0;
-        List<String> secretItems =
-            found.computeIfAbsent(
-                new SecretsSince(label.getValue(), since),
-                key -> Releases.secretsSince(state, key.owner, key.revision));
-        isComplete &= attempt(label.getKey(), () -> update(label.getKey(), secretItems));
-      }
-      for (String owner : swept) {
-        isComplete &= attempt(owner, new LabelWriter(store, secrets, owner)::sweep);
-      }
-      if (isComplete) {
-        checkedRevision = state.revision();
-      } else {
-        retryAtMillis = termMillis + SourceScheduler.RETRY_MILLIS;
-      }
-    } finally {
-      running = false;
+  private Set<String> ownersToSweep(State state) {
+    Set<String> all = state.tree().children(NamespaceNodes.LABELS).keySet();
+    return all.isEmpty() || Namespaces.listRevision(state) <= checkedRevision ? Set.of() : all;
+  }
+
+  @Override
+  protected void run(State state) {
+    Map<SecretsSince, List<String>> found = new HashMap<>();
+    isComplete = true;
+    for (var label : due.entrySet()) {
+      long since = isChecked(state, label.getKey()) ? checkedRevision : 0;
+      List<String> secretItems =
+          found.computeIfAbsent(
+              new SecretsSince(label.getValue(), since),
+              key -> Releases.secretsSince(state, key.owner, key.revision));
+      isComplete &= attempt(label.getKey(), () -> update(label.getKey(), secretItems));
+    }
+    for (String owner : ownersToSweep(state)) {
+      isComplete &= attempt(owner, new LabelWriter(store, secrets, owner)::sweep);
+    }
+    if (isComplete) {
+      checkedRevision = state.revision();
     }
   }
 

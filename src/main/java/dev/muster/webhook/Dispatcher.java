@@ -7,31 +7,33 @@ import dev.muster.outbox.Delivery.Status;
 import dev.muster.outbox.Outbox;
 import dev.muster.outbox.Webhook;
 import dev.muster.store.core.Change;
-import dev.muster.store.core.Command;
-import dev.muster.store.core.Node;
-import dev.muster.store.core.Reply;
 import dev.muster.store.core.State;
-import dev.muster.store.leader.LeaderTask;
-import dev.muster.store.leader.LeaderTerm;
+import dev.muster.store.leader.Job;
+import dev.muster.store.leader.JobGroup;
+import dev.muster.store.leader.JobRunner;
+import dev.muster.store.leader.Leadership;
+import dev.muster.store.leader.Schedule;
+import dev.muster.store.leader.WriteJob;
+import dev.muster.store.namespace.NamespaceNodes;
 import dev.muster.store.replicated.ReplicatedStore;
-import java.util.EnumMap;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import org.jboss.logging.Logger;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A leader task that sends each webhook its events in order, independently of other webhooks.
+ * Sends each webhook its events in order, independently of other webhooks.
  *
  * <p>An event leaves the replicated queue only after its last attempt, so a new leader repeats an
  * attempt whose result was not committed. Delivery is therefore at least once.
  */
-public final class Dispatcher implements LeaderTask {
+public final class Dispatcher {
   /** The webhooks with a request in flight. */
   public static final int IN_FLIGHT_MAX = 256;
 
@@ -54,15 +56,7 @@ public final class Dispatcher implements LeaderTask {
 
   private final ReplicatedStore store;
   private final Sender sender;
-
-  /** This field and the following ones are guarded by this. Webhooks are keyed by their id. */
-  private final Set<Long> inFlight = new HashSet<>();
-
-  private final Map<Long, Backoff> backoffs = new HashMap<>();
-  private final Map<Status, Long> attempts = new EnumMap<>(Status.class);
-  private CompletableFuture<?> removal = CompletableFuture.completedFuture(null);
-  private @Nullable LeaderTerm leaderTerm;
-  private long termMillis;
+  private final Map<Status, Long> attempts = new ConcurrentHashMap<>();
 
   public Dispatcher(ReplicatedStore store, Sender sender) {
     this.store = store;
@@ -70,82 +64,100 @@ public final class Dispatcher implements LeaderTask {
   }
 
   /** Returns how many of this node's attempts have left their delivery in a status. */
-  public synchronized long attempts(Status result) {
+  public long attempts(Status result) {
     return attempts.getOrDefault(result, 0L);
   }
 
-  @Override
-  public synchronized void begin(LeaderTerm term) {
-    leaderTerm = term;
-    inFlight.clear();
-    backoffs.clear();
+  public JobRunner runner(Executor threads) {
+    return new JobRunner(
+        store,
+        threads,
+        IN_FLIGHT_MAX,
+        leader -> {
+          var queues =
+              new JobGroup<Webhook, Deliveries>(
+                  NamespaceNodes.WEBHOOKS,
+                  Webhook::listAll,
+                  Webhook::id,
+                  webhook -> new Deliveries(leader, webhook));
+          return Schedule.of(queues, new OrphanRemoval(leader, queues));
+        });
   }
 
-  @Override
-  public synchronized void end() {
-    leaderTerm = null;
-  }
+  /** Sends one webhook's events until its queue is empty, or an attempt fails. */
+  private final class Deliveries extends Job {
+    /** The webhook when the job began. Its settings may have changed since. */
+    private final Webhook first;
 
-  @Override
-  public synchronized void tick(long elapsedMillis) {
-    termMillis = elapsedMillis;
-    LeaderTerm term = leaderTerm;
-    State state = store.local();
-    Node outboxes = state.tree().find(Outbox.ALL);
-    if (term == null || outboxes == null) {
-      return;
+    private @Nullable Backoff backoff;
+
+    Deliveries(Leadership leader, Webhook webhook) {
+      super(leader, "the delivery to the webhook " + webhook.namespace() + "/" + webhook.name());
+      this.first = webhook;
     }
-    Set<String> orphans = new HashSet<>(outboxes.children().keySet());
-    for (Webhook webhook : Webhook.listAll(state)) {
-      Outbox outbox = new Outbox(state, webhook);
-      orphans.remove(outbox.path().name());
-      sendNext(term, outbox);
+
+    @Override
+    protected Slot slot(State state) {
+      return Slot.ANY;
     }
-    if (!orphans.isEmpty() && removal.isDone()) {
-      String id = orphans.iterator().next();
-      backoffs.remove(Long.valueOf(id));
-      removal = submit(term, List.of(new Change.DeleteSubtree(Outbox.ALL.child(id))));
+
+    @Override
+    protected boolean isDue(State state) {
+      return dueOutbox(state) != null;
+    }
+
+    @Override
+    protected void run(State state) {
+      Outbox outbox = dueOutbox(state);
+      while (outbox != null && !isCancelled()) {
+        sendNext(outbox);
+        outbox = dueOutbox(store.local());
+      }
+    }
+
+    /** Returns the webhook's outbox if it has an event that may be sent now. */
+    private @Nullable Outbox dueOutbox(State state) {
+      Webhook webhook = Webhook.find(state, first.namespace(), first.name());
+      if (webhook == null || webhook.id() != first.id()) {
+        return null;
+      }
+      if (backoff != null && backoff.revision != webhook.savedRevision()) {
+        backoff = null; // New settings may be the fix.
+      }
+      var outbox = new Outbox(state, webhook);
+      if (outbox.next() == null || outbox.isDisabled()) {
+        return null;
+      }
+      // A new leader cannot tell how much of a stored Retry-After has passed, and waits for all.
+      long dueMillis = backoff == null ? outbox.retryAfterMillis() : backoff.untilMillis;
+      return leader.termMillis() >= dueMillis ? outbox : null;
+    }
+
+    private void sendNext(Outbox outbox) {
+      Webhook webhook = outbox.webhook();
+      Delivery delivery = Objects.requireNonNull(outbox.next());
+      long retryAfterMillis = 0;
+      try {
+        Attempt attempt = sender.send(outbox.state(), webhook, delivery).join();
+        retryAfterMillis = attempt.retryAfterMillis();
+        Delivery result = after(webhook, delivery, attempt);
+        boolean isStored = leader.commit(List.of(), outbox.record(result));
+        if (isStored && result.status() != Status.PENDING && retryAfterMillis == 0) {
+          backoff = null;
+          return;
+        }
+      } catch (RuntimeException failure) {
+        LOG.debug("An attempt to deliver an event recorded no result", failure);
+      }
+      int failures = backoff == null ? 1 : backoff.failures + 1;
+      long delay = ExponentialBackoff.pauseMillis(failures, RETRY_MILLIS, RETRY_MILLIS_MAX);
+      // The term's time is that of the last tick, so a margin keeps the wait from ending early.
+      long wait = Math.max(delay, retryAfterMillis + RETRY_MILLIS);
+      backoff = new Backoff(webhook.savedRevision(), failures, leader.termMillis() + wait);
     }
   }
 
-  private void sendNext(LeaderTerm term, Outbox outbox) {
-    Webhook webhook = outbox.webhook();
-    Delivery delivery = outbox.next();
-    if (delivery == null
-        || termMillis < dueMillis(outbox)
-        || outbox.isDisabled()
-        || inFlight.size() >= IN_FLIGHT_MAX
-        || !inFlight.add(webhook.id())) {
-      return;
-    }
-    // Starting from a completed future turns any exception into a retry.
-    CompletableFuture<Attempt> sent =
-        CompletableFuture.completedFuture(outbox.state())
-            .thenCompose(state -> sender.send(state, webhook, delivery));
-    var _ =
-        sent.thenCompose(attempt -> commit(term, outbox, after(webhook, delivery, attempt)))
-            .exceptionally(failure -> false)
-            .thenAcceptBoth(
-                sent.handle((attempt, failure) -> failure == null ? attempt.retryAfterMillis() : 0),
-                (isDone, retryAfterMillis) -> finish(term, webhook, isDone, retryAfterMillis));
-  }
-
-  /**
-   * Returns the time in this term at which a webhook may get its next request. A new leader cannot
-   * tell how much of a stored {@code Retry-After} has passed, so it waits for all of it.
-   */
-  private long dueMillis(Outbox outbox) {
-    Backoff backoff = backoff(outbox.webhook());
-    return backoff == null ? outbox.retryAfterMillis() : backoff.untilMillis;
-  }
-
-  /** Returns the current backoff, if any. New settings end it, since they may be the fix. */
-  private @Nullable Backoff backoff(Webhook webhook) {
-    Backoff backoff = backoffs.get(webhook.id());
-    return backoff != null && backoff.revision == webhook.savedRevision() ? backoff : null;
-  }
-
-  private synchronized Delivery after(Webhook webhook, Delivery delivery, Attempt attempt) {
+  private Delivery after(Webhook webhook, Delivery delivery, Attempt attempt) {
     boolean isLast =
         store.clock().ageMillis(delivery.eventMillis()) >= AGE_MILLIS_MAX
             || (isBodyRejected(attempt)
@@ -166,36 +178,22 @@ public final class Dispatcher implements LeaderTask {
     return BODY_REJECTED.contains(attempt.httpStatus());
   }
 
-  /** Stores an attempt's result, and returns whether the delivery has left the queue. */
-  private CompletableFuture<Boolean> commit(LeaderTerm term, Outbox outbox, Delivery delivery) {
-    return submit(term, outbox.record(delivery))
-        .thenApply(reply -> reply instanceof Reply.Done && delivery.status() != Status.PENDING);
-  }
+  /** Deletes the outboxes of deleted webhooks. */
+  private static final class OrphanRemoval extends WriteJob {
+    private final JobGroup<Webhook, Deliveries> queues;
 
-  private synchronized void finish(
-      LeaderTerm term, Webhook webhook, boolean isDone, long retryAfterMillis) {
-    if (!term.equals(leaderTerm)) {
-      return;
+    OrphanRemoval(Leadership leader, JobGroup<Webhook, Deliveries> queues) {
+      super(leader, "the removal of unused outboxes");
+      this.queues = queues;
     }
-    inFlight.remove(webhook.id());
-    State state = store.local();
-    Webhook current = Webhook.find(state, webhook.namespace(), webhook.name());
-    if (current == null || current.id() != webhook.id()) {
-      backoffs.remove(webhook.id());
-    } else if (isDone && retryAfterMillis == 0) {
-      backoffs.remove(webhook.id());
-      sendNext(term, new Outbox(state, current));
-    } else {
-      Backoff last = backoff(webhook);
-      int failures = last == null ? 1 : last.failures + 1;
-      long delay = ExponentialBackoff.pauseMillis(failures, RETRY_MILLIS, RETRY_MILLIS_MAX);
-      // The term's time is that of the last tick, so a margin keeps the wait from ending early.
-      long wait = Math.max(delay, retryAfterMillis + RETRY_MILLIS);
-      backoffs.put(webhook.id(), new Backoff(webhook.savedRevision(), failures, termMillis + wait));
-    }
-  }
 
-  private CompletableFuture<Reply> submit(LeaderTerm term, List<Change> changes) {
-    return store.submit(new Command.Transact(List.of(term.fence()), changes));
+    @Override
+    protected List<Change> plan(State state) {
+      Set<String> orphans = new HashSet<>(state.tree().children(Outbox.ALL).keySet());
+      queues.jobs().forEach(job -> orphans.remove(Long.toString(job.first.id())));
+      return orphans.isEmpty()
+          ? List.of()
+          : List.of(new Change.DeleteSubtree(Outbox.ALL.child(orphans.iterator().next())));
+    }
   }
 }

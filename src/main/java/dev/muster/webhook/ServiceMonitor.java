@@ -8,35 +8,32 @@ import dev.muster.outbox.Outbox;
 import dev.muster.outbox.Webhook;
 import dev.muster.store.core.Bytes;
 import dev.muster.store.core.Change;
-import dev.muster.store.core.Command;
 import dev.muster.store.core.Guard;
 import dev.muster.store.core.Node;
 import dev.muster.store.core.NodeLifetime;
 import dev.muster.store.core.Path;
 import dev.muster.store.core.State;
-import dev.muster.store.leader.LeaderTask;
-import dev.muster.store.leader.LeaderTerm;
+import dev.muster.store.leader.Leadership;
+import dev.muster.store.leader.WriteJob;
 import dev.muster.store.namespace.NamespaceNodes;
 import dev.muster.store.replicated.ClusterClock;
-import dev.muster.store.replicated.ReplicatedStore;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.pcollections.TreePMap;
 
 /**
- * A leader task that reports when a service loses its last serving instance, and when it recovers.
+ * Reports when a service loses its last serving instance, and when it recovers.
  * It scans only the namespaces with a webhook for these events.
  *
  * <p>The last reported status is a marker at {@code /muster/service-status/{namespace}/{service}},
  * written with the event, so that a new leader neither repeats nor misses a change.
  */
-public final class ServiceMonitor implements LeaderTask {
+public final class ServiceMonitor extends WriteJob {
   static final Path MARKERS = Path.of("/muster/service-status");
 
   /** How long a new service has to become healthy before it counts as down. */
@@ -49,30 +46,15 @@ public final class ServiceMonitor implements LeaderTask {
   private static final Bytes UP = Bytes.utf8("up");
   private static final Bytes DOWN = Bytes.utf8("down");
 
-  private final ReplicatedStore store;
   private final ClusterClock clock;
-  private LeaderTerm leaderTerm = new LeaderTerm(0);
-  private CompletableFuture<?> inFlight = CompletableFuture.completedFuture(null);
 
-  public ServiceMonitor(ReplicatedStore store, ClusterClock clock) {
-    this.store = store;
+  public ServiceMonitor(Leadership leader, ClusterClock clock) {
+    super(leader, "the reporting of services that are down");
     this.clock = clock;
   }
 
   @Override
-  public void begin(LeaderTerm term) {
-    leaderTerm = term;
-  }
-
-  @Override
-  public void end() {}
-
-  @Override
-  public void tick(long termMillis) {
-    if (!inFlight.isDone()) {
-      return;
-    }
-    State state = store.local();
+  protected List<Change> plan(State state) {
     List<Change> changes = new ArrayList<>();
     union(state.tree().children(NamespaceNodes.WEBHOOKS), state.tree().children(MARKERS))
         .flatMap(namespace ->
@@ -80,15 +62,15 @@ public final class ServiceMonitor implements LeaderTask {
         .limit(SERVICES_PER_TICK_MAX)
         .forEach(changes::addAll);
     if (!changes.isEmpty()) {
-      // The second guard stops a repeat if the last write timed out but is still committed.
+      // The guard stops a repeat if the last write timed out but is still committed.
       Node markers = state.tree().find(MARKERS);
       Guard unchanged =
           markers == null
               ? new Guard.Absent(MARKERS)
               : new Guard.Unchanged(MARKERS, state.revision());
-      inFlight =
-          store.submit(new Command.Transact(List.of(leaderTerm.fence(), unchanged), changes));
+      changes.addFirst(new Change.Require(unchanged));
     }
+    return changes;
   }
 
   private static boolean isWatched(State state, String namespace) {

@@ -7,7 +7,9 @@ import dev.muster.store.core.Change;
 import dev.muster.store.core.Command;
 import dev.muster.store.core.NodeLifetime;
 import dev.muster.store.core.Reply;
+import dev.muster.store.leader.JobRunner;
 import dev.muster.store.leader.LeaderTerm;
+import dev.muster.store.leader.SteppedThreads;
 import dev.muster.store.replicated.LocalStore;
 import dev.muster.store.replicated.UnavailableException;
 import java.io.IOException;
@@ -21,6 +23,7 @@ import org.junit.jupiter.api.Test;
 class AuditOutboxTest {
   private final LocalStore store = new LocalStore(() -> 1_800_000_000_000L, Runnable::run);
   private final List<AuditEntry> written = new ArrayList<>();
+  private final SteppedThreads threads = new SteppedThreads();
   private boolean writesFail;
 
   @AfterEach
@@ -28,8 +31,8 @@ class AuditOutboxTest {
     store.close();
   }
 
-  private AuditOutbox leader() {
-    AuditOutbox leader = new AuditOutbox(store, this::write);
+  private JobRunner leader() {
+    JobRunner leader = new JobRunner(store, threads, leadership -> new AuditOutbox(leadership, this::write));
     Command claim =
         new Command.Transact(
             List.of(),
@@ -91,7 +94,7 @@ class AuditOutboxTest {
 
   @Test
   void retriesFailedWritesInOrder() {
-    AuditOutbox leader = leader();
+    JobRunner leader = leader();
     writesFail = true;
     addEvent("a");
     leader.tick(0);
@@ -106,7 +109,7 @@ class AuditOutboxTest {
 
   @Test
   void nextLeaderWritesRemainingEvents() {
-    AuditOutbox killed = leader();
+    JobRunner killed = leader();
     writesFail = true;
     long revision = addEvent("a");
     killed.tick(0);
@@ -120,9 +123,9 @@ class AuditOutboxTest {
   /** The former leader does not know yet that it was replaced. */
   @Test
   void duplicatesHaveSameRevision() {
-    AuditOutbox former = leader();
+    JobRunner former = leader();
     addEvent("a");
-    AuditOutbox next = leader();
+    JobRunner next = leader();
     former.tick(0);
     assertEquals(1, pendingEvents(), "a deposed leader cannot delete events");
     next.tick(0);
@@ -133,11 +136,12 @@ class AuditOutboxTest {
 
   @Test
   void doesNotRewriteAfterFailedDeletion() {
-    AuditOutbox leader = leader();
+    JobRunner leader = leader();
     addEvent("a");
     store.stall();
     leader.tick(0);
     store.failStalled(UnavailableException.Outcome.NOT_DONE);
+    threads.settle();
     store.resume();
     addEvent("b");
     leader.tick(AuditOutbox.RETRY_MILLIS);
@@ -147,7 +151,7 @@ class AuditOutboxTest {
 
   @Test
   void dropsEventsWhenFull() {
-    AuditOutbox leader = leader();
+    JobRunner leader = leader();
     writesFail = true;
     for (int i = 0; i <= AuditLimits.OUTBOX_EVENTS_MAX; i++) {
       addEvent("a" + i);

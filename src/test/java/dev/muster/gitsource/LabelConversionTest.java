@@ -19,6 +19,7 @@ import dev.muster.store.core.Bytes;
 import dev.muster.store.core.Change;
 import dev.muster.store.core.Command;
 import dev.muster.store.core.State;
+import dev.muster.store.leader.JobRunner;
 import dev.muster.store.replicated.ForwardingStore;
 import dev.muster.store.replicated.WhenFull;
 import java.io.IOException;
@@ -169,8 +170,10 @@ class LabelConversionTest extends LabelFixture {
                 .whenComplete((applied, failure) -> states.add(applied.state()));
           }
         };
-    new LabelUpkeep(recording, claimTerm(), secrets, Runnable::run)
-        .tick(store.local(), Map.of(namespace("next"), NS, namespace("v1"), NS), 0);
+    var owners = Map.of(namespace("next"), NS, namespace("v1"), NS);
+    var upkeep = new JobRunner(recording, Runnable::run, leadership -> new LabelUpkeep(leadership, secrets, () -> owners));
+    upkeep.begin(claimTerm());
+    upkeep.tick(0);
     return states;
   }
 }

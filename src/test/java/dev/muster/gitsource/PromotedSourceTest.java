@@ -22,6 +22,7 @@ import dev.muster.store.core.Bytes;
 import dev.muster.store.core.Change;
 import dev.muster.store.core.Command;
 import dev.muster.store.core.Reply;
+import dev.muster.store.leader.JobRunner;
 import dev.muster.store.leader.LeaderTerm;
 import java.util.List;
 import java.util.Map;
@@ -146,7 +147,7 @@ class PromotedSourceTest extends CanaryFixture {
     repository.git("branch", "-D", "old");
     String second = repository.commit("Change", "cart.yml", "pool: 2");
     repository.git("branch", "-f", "release");
-    SourceScheduler scheduler = westLeader();
+    JobRunner scheduler = westLeader();
     scheduler.tick(0);
     assertEquals(first, served(release).id());
     assertEquals("pool: 1", Configs.find(west.store.local(), release, "cart.yml").data().utf8());
@@ -205,11 +206,10 @@ class PromotedSourceTest extends CanaryFixture {
     return SourceProgress.of(west.store.local(), Source.require(west.store.local(), NS));
   }
 
-  private SourceScheduler westLeader() {
+  private JobRunner westLeader() {
     var git = new GitClient(vertx, LOOPBACK);
     var scheduler =
-        new SourceScheduler(
-            west.store, west.secrets, () -> git, System::currentTimeMillis, Runnable::run);
+        SourceJob.runner(west.store, west.secrets, () -> git, System::currentTimeMillis, Runnable::run);
     var claim = new Change.Put(LeaderTerm.PATH, Bytes.EMPTY, Change.attributes(Map.of()));
     var done =
         (Reply.Done) west.store.submit(new Command.Transact(List.of(), List.of(claim))).join();

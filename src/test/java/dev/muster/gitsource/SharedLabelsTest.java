@@ -27,6 +27,7 @@ import dev.muster.error.ErrorCode;
 import dev.muster.gitsource.SourceProgress.Phase;
 import dev.muster.store.core.Node;
 import dev.muster.store.core.State;
+import dev.muster.store.leader.JobRunner;
 import dev.muster.store.replicated.ChangeFeed;
 import dev.muster.store.watch.Changes;
 import dev.muster.store.watch.Scope;
@@ -183,7 +184,7 @@ class SharedLabelsTest extends LabelFixture {
     followWith(ALL);
     tick();
 
-    var rotation = new MasterKeyRotation(store, TestMasterKeys.of("b", "a"));
+    var rotation = new JobRunner(store, Runnable::run, leadership -> new MasterKeyRotation(leadership, TestMasterKeys.of("b", "a")));
     long before = store.local().tree().subtreeRevision(DataKeys.ALL);
     rotation.begin(claimTerm());
     rotation.tick(0);

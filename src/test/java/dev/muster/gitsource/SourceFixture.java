@@ -34,6 +34,7 @@ import dev.muster.store.core.Command;
 import dev.muster.store.core.Node;
 import dev.muster.store.core.NodeLifetime;
 import dev.muster.store.core.Reply;
+import dev.muster.store.leader.JobRunner;
 import dev.muster.store.leader.LeaderTerm;
 import dev.muster.store.namespace.NamespaceNodes;
 import dev.muster.store.replicated.LocalStore;
@@ -74,7 +75,7 @@ abstract class SourceFixture {
   final Secrets secrets = new Secrets(TestMasterKeys.of("a"));
   final SourceWriter sources = new SourceWriter(store, new Credentials(secrets), LOOPBACK);
   final TestRepository repository = new TestRepository(root, "r" + REPOSITORIES.incrementAndGet());
-  SourceScheduler leader;
+  JobRunner leader;
 
   @BeforeAll
   static void startServers() throws IOException {
@@ -110,13 +111,13 @@ abstract class SourceFixture {
             new Change.Put(LeaderTerm.PATH, Bytes.EMPTY, Change.attributes(Map.of()))));
   }
 
-  SourceScheduler elect(Executor threads) {
+  JobRunner elect(Executor threads) {
     return elect(threads, secrets);
   }
 
-  SourceScheduler elect(Executor threads, Secrets keys) {
+  JobRunner elect(Executor threads, Secrets keys) {
     var git = new GitClient(vertx, LOOPBACK);
-    var scheduler = new SourceScheduler(store, keys, () -> git, this::clock, threads);
+    var scheduler = SourceJob.runner(store, keys, () -> git, this::clock, threads);
     scheduler.begin(claimTerm());
     return scheduler;
   }

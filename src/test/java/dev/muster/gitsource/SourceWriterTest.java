@@ -16,6 +16,7 @@ import dev.muster.error.MusterException;
 import dev.muster.gitsource.SourceWriter.CredentialUpdate;
 import dev.muster.gitsource.git.GitHttpServer;
 import dev.muster.store.core.Path;
+import dev.muster.store.leader.JobRunner;
 import dev.muster.store.watch.Scope;
 import io.vertx.core.http.HttpServerOptions;
 import java.util.HashMap;
@@ -118,7 +119,7 @@ class SourceWriterTest extends SourceFixture {
       tick();
       assertNull(content("a.txt"));
 
-      var rotation = new MasterKeyRotation(store, TestMasterKeys.of("b", "a"));
+      var rotation = new JobRunner(store, Runnable::run, leadership -> new MasterKeyRotation(leadership, TestMasterKeys.of("b", "a")));
       rotation.begin(claimTerm());
       var rewrapped = store.changes(Scope.SUBTREE, Path.ROOT, store.local().revision());
       rotation.tick(0);

@@ -21,6 +21,8 @@ import dev.muster.outbox.WebhookFixture;
 import dev.muster.store.core.Bytes;
 import dev.muster.store.core.Change;
 import dev.muster.store.core.Path;
+import dev.muster.store.leader.JobRunner;
+import dev.muster.store.leader.SteppedThreads;
 import dev.muster.store.replicated.write.Precondition;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -40,19 +42,21 @@ class DispatcherTest {
 
   private final WebhookFixture fixture = new WebhookFixture();
   private final Deque<Request> inFlight = new ArrayDeque<>();
-  private final Dispatcher dispatcher = newLeader();
-
-  private final WebhookWriter writer =
-      new WebhookWriter(fixture.store, new Credentials(new Secrets(TestMasterKeys.of("a"))));
-
-  private Dispatcher newLeader() {
-    return fixture.lead(
+  private final SteppedThreads threads = new SteppedThreads();
+  private final Dispatcher webhooks =
         new Dispatcher(
             fixture.store,
             (state, webhook, delivery) -> {
               inFlight.add(new Request(webhook, delivery, new CompletableFuture<>()));
               return inFlight.getLast().result;
-            }));
+            });
+  private final JobRunner dispatcher = newLeader();
+
+  private final WebhookWriter writer =
+      new WebhookWriter(fixture.store, new Credentials(new Secrets(TestMasterKeys.of("a"))));
+
+  private JobRunner newLeader() {
+    return fixture.lead(webhooks.runner(threads));
   }
 
   @BeforeEach
@@ -84,6 +88,7 @@ class DispatcherTest {
             status == 200 ? "" : "failed",
             retryAfterMillis,
             request.webhook.revision()));
+    threads.settle();
     return request.delivery;
   }
 
@@ -100,7 +105,7 @@ class DispatcherTest {
     assertEquals("1", respond(200).summary());
     assertEquals("2", respond(200).summary());
     assertEquals(List.of(Status.DELIVERED, Status.DELIVERED), statuses());
-    assertEquals(2, dispatcher.attempts(Status.DELIVERED));
+    assertEquals(2, webhooks.attempts(Status.DELIVERED));
   }
 
   @Test
@@ -141,7 +146,7 @@ class DispatcherTest {
   void newLeaderRepeatsAnUncommittedAttemptAndThenDeliversTheQueue() {
     emit("1", "2", "3");
     dispatcher.tick(0);
-    Dispatcher successor = newLeader();
+    JobRunner successor = newLeader();
     Delivery late = respond(200);
     assertEquals(Collections.nCopies(3, Status.PENDING), statuses(), "the old leader is fenced");
     successor.tick(0);
@@ -214,7 +219,7 @@ class DispatcherTest {
     dispatcher.tick(131_000);
     respond(429, 30_000);
 
-    Dispatcher successor = newLeader();
+    JobRunner successor = newLeader();
     successor.tick(29_999);
     assertTrue(inFlight.isEmpty());
     successor.tick(30_000);
@@ -227,7 +232,7 @@ class DispatcherTest {
     dispatcher.tick(0);
     respond(410);
     dispatcher.tick(Dispatcher.AGE_MILLIS_MAX);
-    Dispatcher successor = newLeader();
+    JobRunner successor = newLeader();
     successor.tick(0);
     assertTrue(inFlight.isEmpty());
 

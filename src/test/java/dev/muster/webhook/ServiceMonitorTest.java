@@ -12,6 +12,7 @@ import dev.muster.store.core.Bytes;
 import dev.muster.store.core.Change;
 import dev.muster.store.core.NodeLifetime;
 import dev.muster.store.core.Path;
+import dev.muster.store.leader.JobRunner;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
@@ -21,7 +22,7 @@ class ServiceMonitorTest {
   private static final Path WEB = InstanceKey.servicePath("shop", "web");
 
   private final WebhookFixture fixture = new WebhookFixture();
-  private ServiceMonitor monitor;
+  private JobRunner monitor;
 
   @BeforeEach
   void start() {
@@ -30,7 +31,7 @@ class ServiceMonitorTest {
   }
 
   private void changeLeader() {
-    monitor = fixture.lead(new ServiceMonitor(fixture.store, () -> fixture.nowMillis));
+    monitor = fixture.lead(new JobRunner(fixture.store, Runnable::run, leadership -> new ServiceMonitor(leadership, () -> fixture.nowMillis)));
   }
 
   private void set(String id, Health health) {

@@ -3,25 +3,27 @@ package dev.muster.bridge.engine;
 import dev.muster.discovery.instance.Copies;
 import dev.muster.discovery.instance.InstanceKey;
 import dev.muster.store.core.Change;
-import dev.muster.store.core.Command;
 import dev.muster.store.core.Guard;
 import dev.muster.store.core.Node;
 import dev.muster.store.core.Path;
 import dev.muster.store.core.State;
+import dev.muster.store.leader.Leadership;
+import dev.muster.store.leader.WriteJob;
 import dev.muster.store.namespace.NamespaceNodes;
+import dev.muster.store.replicated.ClusterClock;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Marks the copies from a silent region or Kubernetes cluster as unreachable, and removes the mark
  * when it is back. It also removes what another region has exported, once that bridge's retention
- * has ended. It runs in the leader's ticks for one term, and never blocks.
+ * has ended.
  */
-final class RegionMonitor {
+final class RegionMonitor extends WriteJob {
   /** How long a region may be silent before it counts as unreachable. */
   static final long SILENCE_MILLIS = 10_000;
 
@@ -48,28 +50,26 @@ final class RegionMonitor {
     }
   }
 
-  private final SyncContext context;
+  private final ClusterClock clock;
+  private final Supplier<Map<Link, Contact>> imports;
 
   /** The contact that all copies of each link are known to show. */
   private final Map<Link, Contact> settled = new HashMap<>();
 
-  private CompletableFuture<?> write = CompletableFuture.completedFuture(null);
-
-  RegionMonitor(SyncContext context) {
-    this.context = context;
+  /**
+   * Creates the job.
+   *
+   * @param imports returns the contact of this cluster's own bridges, as far as this leader knows it
+   */
+  RegionMonitor(Leadership leader, ClusterClock clock, Supplier<Map<Link, Contact>> imports) {
+    super(leader, "the marking of unreachable copies");
+    this.clock = clock;
+    this.imports = imports;
   }
 
-  /**
-   * Starts at most one transaction. One that fails is planned again in a later tick.
-   *
-   * @param imports the contact of this cluster's own bridges, as far as this leader knows it
-   */
-  void tick(Map<Link, Contact> imports) {
-    if (!write.isDone()) {
-      return;
-    }
-    State state = context.store().local();
-    Map<Link, Contact> contacts = new HashMap<>(imports);
+  @Override
+  protected List<Change> plan(State state) {
+    Map<Link, Contact> contacts = new HashMap<>(imports.get());
     var regions = state.tree().children(NamespaceNodes.REGIONS);
     regions.forEach((namespace, leases) ->
         leases
@@ -78,22 +78,21 @@ final class RegionMonitor {
     settled.entrySet().retainAll(contacts.entrySet());
     for (var link : contacts.entrySet()) {
       if (!settled.containsKey(link.getKey())) {
-        List<Change> changes = plan(state, link.getKey(), link.getValue());
+        List<Change> changes = show(state, link.getKey(), link.getValue());
         if (!changes.isEmpty()) {
-          var guards = List.of(context.term().fence());
-          write = context.store().submit(new Command.Transact(guards, changes));
-          return;
+          return changes;
         }
         settled.put(link.getKey(), link.getValue());
       }
     }
+    return List.of();
   }
 
   private Contact contact(Node lease) {
     if (RegionLeases.isAlive(lease)) {
       return Contact.REACHABLE;
     }
-    long expiredMillis = context.clock().ageMillis(lease.stat().childrenMillis());
+    long expiredMillis = clock.ageMillis(lease.stat().childrenMillis());
     return expiredMillis < RegionLeases.retainMillis(lease) ? Contact.UNREACHABLE : Contact.LOST;
   }
 
@@ -101,7 +100,7 @@ final class RegionMonitor {
    * Returns the changes that make a link's copies show its contact. An expired lease is deleted
    * once it has no copies.
    */
-  private static List<Change> plan(State state, Link link, Contact contact) {
+  private static List<Change> show(State state, Link link, Contact contact) {
     boolean isUnreachable = contact != Contact.REACHABLE;
     boolean hasCopies = false;
     List<Change> changes = new ArrayList<>();

@@ -22,16 +22,12 @@ import org.jboss.logging.Logger;
 public record SyncContext(
     ReplicatedStore store,
     LeaderTerm term,
-    BridgeScheduler.Connector connector,
+    BridgeJobs.Connector connector,
     InstanceLimits limits,
     ClusterClock clock,
     Executor threads) {
   private static final int MESSAGE_BYTES_MAX = 400;
   private static final Logger LOG = Logger.getLogger(SyncContext.class);
-
-  SyncContext withTerm(LeaderTerm newTerm) {
-    return new SyncContext(store, newTerm, connector, limits, clock, threads);
-  }
 
   long monotonicMillis() {
     return clock.monotonicMillis();

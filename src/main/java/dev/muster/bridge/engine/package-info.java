@@ -3,7 +3,7 @@
  * in both directions.
  *
  * <p>{@code BridgeWriter} stores a bridge's definition, on any node. On the leader, {@code
- * BridgeScheduler} repeats a <em>pass</em> of {@code BridgeSync} for each bridge. A pass lists both
+ * BridgeJobs} repeats a <em>pass</em> of {@code BridgeSync} for each bridge. A pass lists both
  * sides, lets {@code CopyPlan} compute the differences, and applies them with {@code ImportWriter}
  * and {@code ExportWriter}.
  *

@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
 final class StandbyUpkeep {
   private final ReplicatedStore store;
   private final Secrets secrets;
-  private final FollowScheduler.Connector connector;
+  private final FollowJob.Connector connector;
   private final String namespace;
 
   private @Nullable RemoteKeys remote;
@@ -41,7 +41,7 @@ final class StandbyUpkeep {
   StandbyUpkeep(
       ReplicatedStore store,
       Secrets secrets,
-      FollowScheduler.Connector connector,
+      FollowJob.Connector connector,
       String namespace) {
     this.store = store;
     this.secrets = secrets;

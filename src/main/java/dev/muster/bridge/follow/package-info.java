@@ -3,7 +3,7 @@
  * its keys becomes an item. Changes flow only towards Muster, and never overwrite an edit made
  * there.
  *
- * <p>On the leader, {@code FollowScheduler} polls with one {@code Follower} per bridge. If either
+ * <p>On the leader, {@code FollowJob} polls with one {@code Follower} per bridge. If either
  * side has changed, the follower runs a <em>sync</em>: it reads all keys, lets {@code FollowPlan}
  * select the changes, and publishes or proposes them. {@code FollowRecord} is its stored state.
  */

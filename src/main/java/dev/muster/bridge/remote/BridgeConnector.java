@@ -1,10 +1,10 @@
 package dev.muster.bridge.remote;
 
 import dev.muster.bridge.engine.Bridge;
-import dev.muster.bridge.engine.BridgeScheduler;
+import dev.muster.bridge.engine.BridgeJobs;
 import dev.muster.bridge.engine.BridgeSettings;
 import dev.muster.bridge.engine.RemoteRegistry;
-import dev.muster.bridge.follow.FollowScheduler;
+import dev.muster.bridge.follow.FollowJob;
 import dev.muster.bridge.follow.RemoteKeys;
 import dev.muster.config.secret.Credentials;
 import dev.muster.store.core.State;
@@ -15,7 +15,7 @@ import java.util.Objects;
 
 /** Decrypts a bridge's credential and creates the clients for the bridge's type. */
 @Singleton
-public class BridgeConnector implements BridgeScheduler.Connector, FollowScheduler.Connector {
+public class BridgeConnector implements BridgeJobs.Connector, FollowJob.Connector {
   private final Credentials credentials;
   private final Instance<ClientFactory> factories;
 

@@ -8,13 +8,11 @@ import dev.muster.store.core.Limits;
 import dev.muster.store.core.Node;
 import dev.muster.store.core.Path;
 import dev.muster.store.core.State;
-import dev.muster.store.leader.LeaderTask;
-import dev.muster.store.leader.LeaderTerm;
+import dev.muster.store.leader.Job;
+import dev.muster.store.leader.Leadership;
 import dev.muster.store.namespace.NamespaceNodes;
 import dev.muster.store.replicated.ClusterClock;
-import dev.muster.store.replicated.ReplicatedStore;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -22,16 +20,14 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A leader task that applies {@link Retention} to idle and deleted items. It scans all histories
+ * Applies {@link Retention} to idle and deleted items. It scans all histories
  * once a minute, spread over ticks.
  */
-public final class HistoryReaper implements LeaderTask {
+public final class HistoryReaper extends Job {
   static final long PASS_INTERVAL_MILLIS = 60_000;
 
   /** Histories scanned per tick. The next tick resumes from there. */
   static final int SCANNED_MAX = 2_000;
-
-  static final int IN_FLIGHT_MAX = 64;
 
   /** The change records of a namespace that one pass decodes. */
   private static final int RECORDS_READ_MAX = 500;
@@ -39,13 +35,7 @@ public final class HistoryReaper implements LeaderTask {
   /** Releases deleted from one history per transaction. The next pass deletes more. */
   static final int RELEASE_BATCH_MAX = 100;
 
-  private final ReplicatedStore store;
   private final ClusterClock clock;
-
-  /** Guarded by this, because replies arrive on other threads. */
-  private final Set<Path> inFlight = new HashSet<>();
-
-  private LeaderTerm leaderTerm = new LeaderTerm(0);
   private long nextPassMillis;
 
   /** With {@link #resumeHistory}, the position at which the scan resumes; empty at the start. */
@@ -54,35 +44,23 @@ public final class HistoryReaper implements LeaderTask {
   private String resumeHistory = "";
   private int scanned;
 
-  public HistoryReaper(ReplicatedStore store, ClusterClock clock) {
-    this.store = store;
+  public HistoryReaper(Leadership leader, ClusterClock clock) {
+    super(leader, "the removal of old releases");
     this.clock = clock;
   }
 
   @Override
-  public synchronized void begin(LeaderTerm newTerm) {
-    leaderTerm = newTerm;
-    nextPassMillis = 0;
-    resumeAt("", "");
-    inFlight.clear();
+  protected boolean isDue(State state) {
+    return leader.termMillis() >= nextPassMillis;
   }
 
   @Override
-  public synchronized void end() {
-    inFlight.clear();
-  }
-
-  @Override
-  public synchronized void tick(long termMillis) {
-    if (termMillis < nextPassMillis) {
-      return;
-    }
-    State state = store.local();
+  protected void run(State state) {
     Node all = state.tree().find(Releases.ALL);
     scanned = 0;
     if (all == null || scan(state, all)) {
       resumeAt("", "");
-      nextPassMillis = termMillis + PASS_INTERVAL_MILLIS;
+      nextPassMillis = leader.termMillis() + PASS_INTERVAL_MILLIS;
     }
   }
 
@@ -110,7 +88,7 @@ public final class HistoryReaper implements LeaderTask {
         new Guard.Modified(NamespaceNodes.path(name), namespaceNode.stat().modifiedRevision());
     Path path = Releases.path(name);
     for (Map.Entry<String, Node> entry : histories.children().tailMap(from, true).entrySet()) {
-      if (scanned++ >= SCANNED_MAX || inFlight.size() >= IN_FLIGHT_MAX) {
+      if (scanned++ >= SCANNED_MAX) {
         resumeAt(name, entry.getKey());
         return false;
       }
@@ -118,7 +96,7 @@ public final class HistoryReaper implements LeaderTask {
           pruningCommand(
               path.child(entry.getKey()), entry.getValue(), retention, retentionUnchanged);
       if (command != null) {
-        propose(path.child(entry.getKey()), command);
+        overlap(leader.store().submit(command));
       }
     }
     pruneRecords(state, name);
@@ -156,21 +134,21 @@ public final class HistoryReaper implements LeaderTask {
         deletions.add(new Change.Delete(path.child(entry.getKey())));
       }
     }
-    if (!deletions.isEmpty() && !inFlight.contains(path)) {
-      propose(path, new Command.Transact(List.of(leaderTerm.fence()), deletions));
+    if (!deletions.isEmpty()) {
+      submit(List.of(), deletions);
     }
-    Command folding = LostHistories.folding(state, namespace, leaderTerm.fence());
-    if (folding != null && !inFlight.contains(LostHistories.path(namespace))) {
-      propose(LostHistories.path(namespace), folding);
+    Command folding = LostHistories.folding(state, namespace, leader.fence());
+    if (folding != null) {
+      overlap(leader.store().submit(folding));
     }
   }
 
   private @Nullable Command pruningCommand(
       Path path, Node releases, Retention retention, Guard retentionUnchanged) {
-    if (releases.children().isEmpty() || inFlight.contains(path)) {
+    if (releases.children().isEmpty()) {
       return null;
     }
-    List<Guard> guards = new ArrayList<>(List.of(leaderTerm.fence(), retentionUnchanged));
+    List<Guard> guards = new ArrayList<>(List.of(leader.fence(), retentionUnchanged));
     if (retention.isExpired(releases, clock::ageMillis)) {
       // A concurrent restore adds a release, which fails this guard.
       guards.add(new Guard.Unchanged(path, releases.stat().subtreeRevision()));
@@ -183,17 +161,5 @@ public final class HistoryReaper implements LeaderTask {
     guards.add(new Guard.Created(path, releases.stat().createdRevision()));
     return new Command.Transact(
         guards, pruned.stream().<Change>map(name -> new Change.Delete(path.child(name))).toList());
-  }
-
-  private void propose(Path path, Command command) {
-    inFlight.add(path);
-    LeaderTerm proposedIn = leaderTerm;
-    var _ = store.submit(command).whenComplete((reply, failure) -> onCompleted(proposedIn, path));
-  }
-
-  private synchronized void onCompleted(LeaderTerm proposedIn, Path path) {
-    if (proposedIn.equals(leaderTerm)) {
-      inFlight.remove(path);
-    }
   }
 }

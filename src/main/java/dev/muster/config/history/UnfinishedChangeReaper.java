@@ -1,43 +1,32 @@
 package dev.muster.config.history;
 
 import dev.muster.store.core.Change;
-import dev.muster.store.core.Command;
 import dev.muster.store.core.Guard;
 import dev.muster.store.core.Path;
 import dev.muster.store.core.State;
-import dev.muster.store.leader.LeaderTask;
-import dev.muster.store.leader.LeaderTerm;
-import dev.muster.store.replicated.ReplicatedStore;
+import dev.muster.store.leader.Job;
+import dev.muster.store.leader.Leadership;
 import java.util.List;
 
 /**
- * A leader task that forgets an {@link UnfinishedChange} once it has been repeated or rolled back,
+ * Forgets an {@link UnfinishedChange} once it has been repeated or rolled back,
  * or its namespace has been deleted. The histories that show this do not last forever.
  */
-public final class UnfinishedChangeReaper implements LeaderTask {
+public final class UnfinishedChangeReaper extends Job {
   private static final long PASS_INTERVAL_MILLIS = 10_000;
 
-  private final ReplicatedStore store;
-  private LeaderTerm leaderTerm = new LeaderTerm(0);
-  private long nextPassMillis;
-
-  public UnfinishedChangeReaper(ReplicatedStore store) {
-    this.store = store;
+  public UnfinishedChangeReaper(Leadership leader) {
+    super(leader, "the removal of unfinished changes");
   }
 
   @Override
-  public void begin(LeaderTerm newTerm) {
-    leaderTerm = newTerm;
-    nextPassMillis = 0;
+  protected boolean isDue(State state) {
+    return millisSinceStart() >= PASS_INTERVAL_MILLIS
+        && !state.tree().children(UnfinishedChange.ALL).isEmpty();
   }
 
   @Override
-  public void tick(long termMillis) {
-    if (termMillis < nextPassMillis) {
-      return;
-    }
-    nextPassMillis = termMillis + PASS_INTERVAL_MILLIS;
-    State state = store.local();
+  protected void run(State state) {
     for (String namespace : state.tree().children(UnfinishedChange.ALL).keySet()) {
       List<UnfinishedChange> changes = UnfinishedChange.list(state, namespace);
       if (changes.isEmpty()) {
@@ -51,13 +40,8 @@ public final class UnfinishedChangeReaper implements LeaderTask {
 
   /** Deletes a node unless a batch has written to it since. The next pass repeats a failure. */
   private void delete(State state, Path path) {
-    var _ =
-        store.submit(
-            new Command.Transact(
-                List.of(leaderTerm.fence(), new Guard.Unchanged(path, state.revision())),
-                List.of(new Change.DeleteSubtree(path))));
+    submit(
+        List.of(new Guard.Unchanged(path, state.revision())),
+        List.of(new Change.DeleteSubtree(path)));
   }
-
-  @Override
-  public void end() {}
 }

@@ -8,15 +8,15 @@ import dev.muster.discovery.instance.AgentOptions;
 import dev.muster.discovery.instance.InstanceKey;
 import dev.muster.store.core.Bytes;
 import dev.muster.store.core.Change;
-import dev.muster.store.core.Command;
 import dev.muster.store.core.Event;
 import dev.muster.store.core.Guard;
 import dev.muster.store.core.Node;
 import dev.muster.store.core.Path;
 import dev.muster.store.core.Reply;
 import dev.muster.store.core.State;
-import dev.muster.store.leader.LeaderTask;
+import dev.muster.store.leader.Job;
 import dev.muster.store.leader.LeaderTerm;
+import dev.muster.store.leader.Leadership;
 import dev.muster.store.namespace.NamespaceNodes;
 import dev.muster.store.replicated.ClusterClock;
 import dev.muster.store.replicated.ReplicatedStore;
@@ -27,17 +27,16 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.concurrent.CompletableFuture;
 import java.util.function.LongPredicate;
 import org.jspecify.annotations.Nullable;
 import org.pcollections.TreePMap;
 
 /**
- * A leader task that writes the services' histories, and decides when a service is degraded or
+ * Writes the services' histories, and decides when a service is degraded or
  * lost. It follows the tree's events and writes a batch a second, so a registration waits for
- * nothing. Each batch stores how far the task has read, and a new leader goes on from there.
+ * nothing. Each batch stores how far the job has read, and a new leader goes on from there.
  */
-public final class HistoryRecorder implements LeaderTask {
+public final class HistoryRecorder extends Job {
   static final long BATCH_INTERVAL_MILLIS = 1_000;
   static final long SWEEP_INTERVAL_MILLIS = 60_000;
 
@@ -55,77 +54,55 @@ public final class HistoryRecorder implements LeaderTask {
   /** The term's time since which too few instances serve, until the service's record says so. */
   private final Map<Path, Long> tooFewSince = new HashMap<>();
 
-  private LeaderTerm term = new LeaderTerm(0);
-
   /** The state whose events have been read, or null at the start of a term. */
   private @Nullable State read;
 
-  private @Nullable Batch inFlight;
   private long nextBatchMillis;
   private long nextSweepMillis;
 
-  /** The revision of the latest batch that this task knows to be stored. */
+  /** The revision of the latest batch that this job knows to be stored. */
   private long storedRevision;
 
   /**
-   * A write and the services in it. Its revision is 0 if it is rejected or its outcome is unknown.
-   */
-  private record Batch(CompletableFuture<Long> revision, List<Path> services) {}
-
-  /**
-   * Creates the task.
+   * Creates the job.
    *
    * @param hasExpired tests whether this leader has ended a session for its silence
    */
-  public HistoryRecorder(ReplicatedStore store, ClusterClock clock, LongPredicate hasExpired) {
-    this.store = store;
+  public HistoryRecorder(Leadership leader, ClusterClock clock, LongPredicate hasExpired) {
+    super(leader, "the recording of the services' histories");
+    this.store = leader.store();
     this.clock = clock;
     this.hasExpired = hasExpired;
   }
 
   @Override
-  public void begin(LeaderTerm leaderTerm) {
-    end();
-    term = leaderTerm;
+  protected boolean isDue(State state) {
+    if (leader.termMillis() < nextBatchMillis) {
+      return false;
+    }
+    if (state.tree().find(ServiceRecord.ALL) == null) {
+      return true;
+    }
+    nextBatchMillis = leader.termMillis() + BATCH_INTERVAL_MILLIS;
+    return read == null
+        || read.revision() != state.revision()
+        || !pending.isEmpty()
+        || !tooFewSince.isEmpty()
+        || leader.termMillis() >= nextSweepMillis;
   }
 
   @Override
-  public void end() {
-    pending.clear();
-    tooFewSince.clear();
-    read = null;
-    inFlight = null;
-    nextBatchMillis = 0;
-    nextSweepMillis = 0;
-  }
-
-  @Override
-  public void tick(long termMillis) {
-    if (inFlight != null) {
-      if (!inFlight.revision.isDone()) {
-        return;
-      }
-      if (inFlight.revision.join() > 0) {
-        storedRevision = inFlight.revision.join();
-        inFlight.services.forEach(pending::remove);
-      }
-      inFlight = null;
-    }
-    if (termMillis < nextBatchMillis) {
-      return;
-    }
-    State state = store.local();
+  protected void run(State state) {
+    long termMillis = leader.termMillis();
     Node root = state.tree().find(ServiceRecord.ALL);
     if (root == null) {
-      submit(
-          List.of(new Guard.Absent(ServiceRecord.ALL)),
+      commit(
+          new Guard.Absent(ServiceRecord.ALL),
           List.of(
               completeUpTo(firstRevision(state)),
-              new Change.Put(Actor.PATH, Bytes.EMPTY, TreePMap.empty())),
-          List.of());
+              new Change.Put(Actor.PATH, Bytes.EMPTY, TreePMap.empty())));
       return;
     }
-    nextBatchMillis = termMillis + BATCH_INTERVAL_MILLIS;
     if (root.stat().modifiedRevision() != storedRevision) {
       // A batch has been stored without a reply, so go on from the records, as a new leader does.
       storedRevision = root.stat().modifiedRevision();
@@ -148,7 +125,7 @@ public final class HistoryRecorder implements LeaderTask {
   }
 
   /**
-   * Returns the revision after which the history begins. Clients register before this task's first
+   * Returns the revision after which the history begins. Clients register before this job's first
    * tick, so that is a new cluster's first claim of the leader tasks. In older data it is this
    * term's claim, because the times of earlier removals are unknown.
    */
@@ -156,7 +133,7 @@ public final class HistoryRecorder implements LeaderTask {
     Node claims = state.tree().find(LeaderTerm.PATH);
     return claims != null && clock.ageMillis(claims.stat().createdMillis()) < NEW_CLUSTER_MILLIS
         ? claims.stat().createdRevision()
-        : term.claimedRevision();
+        : leader.term().claimedRevision();
   }
 
   private void readEvents(State state, Node root) {
@@ -176,7 +153,7 @@ public final class HistoryRecorder implements LeaderTask {
             read,
             state,
             clock.millis(),
-            term.claimedRevision(),
+            leader.term().claimedRevision(),
             hasExpired,
             new Collector(read == null ? state : null));
     for (long at = Math.max(from, state.revision() - EventLog.EVENTS_MAX) + 1;
@@ -263,21 +240,20 @@ public final class HistoryRecorder implements LeaderTask {
       return;
     }
     changes.add(completeUpTo(completeRevision));
-    submit(List.of(new Guard.Unchanged(ServiceRecord.ALL, state.revision())), changes, planned);
+    if (commit(new Guard.Unchanged(ServiceRecord.ALL, state.revision()), changes)) {
+      planned.forEach(pending::remove);
+    }
   }
 
   private static Change completeUpTo(long revision) {
     return new Change.Put(ServiceRecord.ALL, Bytes.utf8(Long.toString(revision)), TreePMap.empty());
   }
 
-  private void submit(List<Guard> guards, List<Change> changes, List<Path> services) {
-    List<Guard> fenced = new ArrayList<>(guards);
-    fenced.add(term.fence());
-    var reply = store.submit(new Command.Transact(fenced, changes));
-    inFlight =
-        new Batch(
-            reply.handle(
-                (done, failure) -> done instanceof Reply.Done stored ? stored.revision() : 0L),
-            services);
+  private boolean commit(Guard guard, List<Change> changes) {
+    if (leader.submit(List.of(guard), changes).join() instanceof Reply.Done stored) {
+      storedRevision = stored.revision();
+      return true;
+    }
+    return false;
   }
 }

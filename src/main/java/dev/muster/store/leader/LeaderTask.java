@@ -2,6 +2,7 @@ package dev.muster.store.leader;
 
 /**
  * Background work that runs only on the leader. One thread calls all methods; they must not block.
+ * Most work is simpler as a {@link Job}.
  */
 public interface LeaderTask {
 

@@ -1,7 +1,6 @@
 package dev.muster.store.leader;
 
 import dev.muster.store.core.Change;
-import dev.muster.store.core.Command;
 import dev.muster.store.core.Guard;
 import dev.muster.store.core.Node;
 import dev.muster.store.core.NodeLifetime;
@@ -9,10 +8,7 @@ import dev.muster.store.core.Path;
 import dev.muster.store.core.Stat;
 import dev.muster.store.core.State;
 import dev.muster.store.replicated.ClusterClock;
-import dev.muster.store.replicated.ReplicatedStore;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Set;
 import java.util.SortedSet;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -21,8 +17,8 @@ import org.jspecify.annotations.Nullable;
  * Deletes expired TTL nodes, and containers whose last child was deleted. It scans them only if the
  * tree has changed, or if one is due.
  */
-public final class NodeReaper implements LeaderTask {
-  /** Limits the nodes scanned per tick, so that other tasks can run. The next tick continues. */
+public final class NodeReaper extends Job {
+  /** Limits the nodes scanned per tick, so that other jobs can run. The next tick continues. */
   static final int SCANNED_PER_TICK_MAX = 10_000;
 
   /** Every process of a fleet has such nodes, so a long scan is followed by a few idle ticks. */
@@ -33,17 +29,9 @@ public final class NodeReaper implements LeaderTask {
   /** The longest pause, because a step of the cluster's clock can change a node's age. */
   private static final long QUIET_MILLIS_MAX = 60_000;
 
-  static final int COMMANDS_IN_FLIGHT_MAX = 256;
-
-  private final ReplicatedStore store;
   private final Predicate<Path> isShortLived;
   private final long graceMillis;
   private final ClusterClock clock;
-
-  /** Guarded by this, because replies arrive on other threads. */
-  private final Set<Path> inFlight = new HashSet<>();
-
-  private LeaderTerm leaderTerm = new LeaderTerm(0);
 
   /** The path at which the scan resumes, or null to start from the beginning. */
   private @Nullable Path resumeAt;
@@ -57,7 +45,7 @@ public final class NodeReaper implements LeaderTask {
   private long quietUntilMillis;
 
   /**
-   * Creates the task.
+   * Creates the job.
    *
    * @param isShortLived selects the containers to delete right after their last child, because
    *     their writers recreate them in the same transaction as a new child
@@ -65,54 +53,44 @@ public final class NodeReaper implements LeaderTask {
    *     child; also how long a short-lived container waits for its first child
    */
   public NodeReaper(
-      ReplicatedStore store, Predicate<Path> isShortLived, long graceMillis, ClusterClock clock) {
-    this.store = store;
+      Leadership leader, Predicate<Path> isShortLived, long graceMillis, ClusterClock clock) {
+    super(leader, "the removal of expired nodes");
     this.isShortLived = isShortLived;
     this.graceMillis = graceMillis;
     this.clock = clock;
   }
 
   @Override
-  public synchronized void begin(LeaderTerm newTerm) {
-    leaderTerm = newTerm;
-    scannedRevision = -1;
-    resumeAt = null;
-    inFlight.clear();
-  }
-
-  @Override
-  public synchronized void end() {
-    inFlight.clear();
-  }
-
-  @Override
-  public synchronized void tick(long termMillis) {
+  protected boolean isDue(State state) {
     if (idleTicks > 0) {
       idleTicks--;
-      return;
+      return false;
     }
-    State state = store.local();
+    return !state.tree().expirable().isEmpty()
+        && (resumeAt != null
+            || state.tree().subtreeRevision(Path.ROOT) != scannedRevision
+            || clock.monotonicMillis() >= quietUntilMillis);
+  }
+
+  @Override
+  protected void run(State state) {
     long nowMillis = clock.monotonicMillis();
     if (resumeAt == null) {
-      long revision = state.tree().root().stat().subtreeRevision();
-      if (revision == scannedRevision && nowMillis < quietUntilMillis) {
-        return;
-      }
-      scannedRevision = revision;
+      scannedRevision = state.tree().subtreeRevision(Path.ROOT);
       quietUntilMillis = nowMillis + QUIET_MILLIS_MAX;
     }
     SortedSet<Path> all = state.tree().expirable();
     int scanned = 0;
     for (Path path : resumeAt == null ? all : all.tailSet(resumeAt)) {
-      if (scanned++ >= SCANNED_PER_TICK_MAX || inFlight.size() >= COMMANDS_IN_FLIGHT_MAX) {
+      if (scanned++ >= SCANNED_PER_TICK_MAX) {
         resumeAt = path;
         return;
       }
       Node node = state.tree().find(path);
       long leftMillis = node == null ? Long.MAX_VALUE : millisLeft(path, node);
       quietUntilMillis = nowMillis + Math.min(quietUntilMillis - nowMillis, leftMillis);
-      if (node != null && leftMillis < 0 && !inFlight.contains(path)) {
-        proposeDelete(path, node);
+      if (node != null && leftMillis < 0) {
+        delete(path, node);
       }
     }
     resumeAt = null;
@@ -136,22 +114,11 @@ public final class NodeReaper implements LeaderTask {
     return hadChildren ? graceMillis - childlessMillis : Long.MAX_VALUE;
   }
 
-  private void proposeDelete(Path path, Node node) {
-    inFlight.add(path);
-    LeaderTerm proposedIn = leaderTerm;
-    Command reap =
-        new Command.Transact(
-            List.of(
-                leaderTerm.fence(),
-                new Guard.Created(path, node.stat().createdRevision()),
-                new Guard.Unchanged(path, node.stat().subtreeRevision())),
-            List.of(new Change.Delete(path)));
-    var _ = store.submit(reap).whenComplete((reply, failed) -> onCompleted(proposedIn, path));
-  }
-
-  private synchronized void onCompleted(LeaderTerm proposedIn, Path path) {
-    if (proposedIn.equals(leaderTerm)) {
-      inFlight.remove(path);
-    }
+  private void delete(Path path, Node node) {
+    submit(
+        List.of(
+            new Guard.Created(path, node.stat().createdRevision()),
+            new Guard.Unchanged(path, node.stat().subtreeRevision())),
+        List.of(new Change.Delete(path)));
   }
 }

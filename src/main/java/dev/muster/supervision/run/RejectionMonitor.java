@@ -1,6 +1,5 @@
 package dev.muster.supervision.run;
 
-import dev.muster.config.ParseExecutor;
 import dev.muster.config.application.process.RegisteredInstance;
 import dev.muster.config.delivery.Deliveries;
 import dev.muster.outbox.EventType;
@@ -9,49 +8,42 @@ import dev.muster.outbox.Notification;
 import dev.muster.outbox.Outbox;
 import dev.muster.store.core.Bytes;
 import dev.muster.store.core.Change;
-import dev.muster.store.core.Command;
 import dev.muster.store.core.Guard;
 import dev.muster.store.core.Node;
 import dev.muster.store.core.NodeLifetime;
 import dev.muster.store.core.Path;
-import dev.muster.store.core.Reply;
 import dev.muster.store.core.State;
-import dev.muster.store.leader.LeaderTask;
-import dev.muster.store.leader.LeaderTerm;
+import dev.muster.store.leader.Job;
+import dev.muster.store.leader.Leadership;
 import dev.muster.store.namespace.NamespaceNodes;
 import dev.muster.store.namespace.Segments;
-import dev.muster.store.replicated.ReplicatedStore;
 import dev.muster.supervision.run.Rejections.Rejection;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.pcollections.TreePMap;
 
 /**
- * A leader task that reports when processes reject a published item, and when none does any more.
+ * Reports when processes reject a published item, and when none does any more.
  *
  * <p>A reported rejection has a marker at {@code /muster/rejections/{namespace}/{item}}, written
  * with the event, so that a new leader neither repeats nor misses one.
  */
-public final class RejectionMonitor implements LeaderTask {
+public final class RejectionMonitor extends Job {
   private static final Path MARKERS = Path.of("/muster/rejections");
   private static final long INTERVAL_MILLIS = 1_000;
   private static final int EVENTS_PER_SCAN_MAX = 50;
 
-  private final ReplicatedStore store;
   private final RegisteredInstance.Decoder decoder;
-  private LeaderTerm leaderTerm = new LeaderTerm(0);
-  private long nextScanMillis;
 
-  /** Completes with the revision up to which nothing is left to report, or -1. */
-  private CompletableFuture<Long> scan = CompletableFuture.completedFuture(-1L);
+  /** The {@link #inputRevision} at which nothing was left to report. */
+  private long reportedRevision = -1;
 
-  public RejectionMonitor(ReplicatedStore store, RegisteredInstance.Decoder decoder) {
-    this.store = store;
+  public RejectionMonitor(Leadership leader, RegisteredInstance.Decoder decoder) {
+    super(leader, "the reporting of rejected items");
     this.decoder = decoder;
   }
 
@@ -63,53 +55,35 @@ public final class RejectionMonitor implements LeaderTask {
   }
 
   @Override
-  public void begin(LeaderTerm term) {
-    leaderTerm = term;
-    nextScanMillis = 0;
+  protected boolean isDue(State state) {
+    return millisSinceStart() >= INTERVAL_MILLIS && inputRevision(state) != reportedRevision;
+  }
+
+  /** Returns a number that changes with anything that can start or end a rejection. */
+  private static long inputRevision(State state) {
+    return Stream.of(Deliveries.ALL, NamespaceNodes.CONFIG, NamespaceNodes.PROCESSES, MARKERS)
+        .map(state.tree()::find)
+        .mapToLong(node -> node == null ? 0 : node.stat().subtreeRevision())
+        .sum();
   }
 
   @Override
-  public void end() {}
-
-  @Override
-  public void tick(long termMillis) {
-    State state = store.local();
-    if (!scan.isDone() || termMillis < nextScanMillis) {
-      return;
+  protected void run(State state) {
+    // The guard stops a repeat if the last write timed out but is still committed.
+    Guard unchanged =
+        state.tree().find(MARKERS) == null
+            ? new Guard.Absent(MARKERS)
+            : new Guard.Unchanged(MARKERS, state.revision());
+    List<Change> changes = changes(state);
+    if (changes.isEmpty() || leader.commit(List.of(unchanged), changes)) {
+      reportedRevision = inputRevision(state);
     }
-    long revision =
-        Stream.of(Deliveries.ALL, NamespaceNodes.CONFIG, NamespaceNodes.PROCESSES, MARKERS)
-            .map(state.tree()::find)
-            .mapToLong(node -> node == null ? 0 : node.stat().subtreeRevision())
-            .sum();
-    if (revision != scan.join()) {
-      nextScanMillis = termMillis + INTERVAL_MILLIS;
-      scan = report(state).handle((isDone, failure) -> failure == null && isDone ? revision : -1);
-    }
-  }
-
-  /** Submits the events that are due. Completes with false if the store refuses them. */
-  public CompletableFuture<Boolean> report(State state) {
-    // The second guard stops a repeat if the last write timed out but is still committed.
-    List<Guard> guards =
-        List.of(
-            leaderTerm.fence(),
-            state.tree().find(MARKERS) == null
-                ? new Guard.Absent(MARKERS)
-                : new Guard.Unchanged(MARKERS, state.revision()));
-    return ParseExecutor.run(true, () -> changes(state))
-        .thenCompose(changes ->
-            changes.isEmpty()
-                ? CompletableFuture.completedFuture(true)
-                : store
-                    .submit(new Command.Transact(guards, changes))
-                    .thenApply(reply -> reply instanceof Reply.Done));
   }
 
   private List<Change> changes(State state) {
     List<List<Change>> events = new ArrayList<>();
     Set<Path> standing = new HashSet<>();
-    for (Rejection rejection : Rejections.find(store, state, decoder)) {
+    for (Rejection rejection : Rejections.find(leader.store(), state, decoder)) {
       Path path = MARKERS.child(rejection.namespace()).child(Segments.encode(rejection.item()));
       Bytes revision = Bytes.utf8(Long.toString(rejection.revision()));
       Node marker = state.tree().find(path);

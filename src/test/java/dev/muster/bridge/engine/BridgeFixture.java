@@ -31,6 +31,7 @@ import dev.muster.store.core.Node;
 import dev.muster.store.core.NodeLifetime;
 import dev.muster.store.core.Reply;
 import dev.muster.store.core.State;
+import dev.muster.store.leader.JobRunner;
 import dev.muster.store.leader.LeaderTerm;
 import dev.muster.store.leader.MemoryHeartbeats;
 import dev.muster.store.replicated.LocalStore;
@@ -79,8 +80,8 @@ public abstract class BridgeFixture {
   /** The URL and the credential of each client that was opened. */
   final List<String> connections = new ArrayList<>();
 
-  protected BridgeScheduler.Connector connector = this::connect;
-  BridgeScheduler leader;
+  protected BridgeJobs.Connector connector = this::connect;
+  JobRunner leader;
 
   @BeforeEach
   protected void createNamespace() {
@@ -100,7 +101,7 @@ public abstract class BridgeFixture {
   /** Starts a leader that knows nothing of the previous one. */
   protected void elect() {
     leader =
-        new BridgeScheduler(
+        BridgeJobs.runner(
             leaderStore, connector, InstanceLimits.DEFAULT, this::clock, Runnable::run);
     leader.begin(
         new LeaderTerm(
@@ -156,7 +157,7 @@ public abstract class BridgeFixture {
   }
 
   void pass() {
-    elapsedMillis += BridgeScheduler.INTERVAL_MILLIS;
+    elapsedMillis += BridgeJobs.INTERVAL_MILLIS;
     leader.tick(elapsedMillis);
   }
 

@@ -20,6 +20,7 @@ import dev.muster.discovery.instance.InstanceStatus;
 import dev.muster.discovery.instance.OriginMark;
 import dev.muster.discovery.registration.Requester;
 import dev.muster.store.core.Change;
+import dev.muster.store.leader.JobRunner;
 import dev.muster.store.namespace.NamespaceNodes;
 import dev.muster.store.replicated.write.Precondition;
 import java.util.List;
@@ -114,13 +115,13 @@ class BridgeSyncTest extends BridgeFixture {
   @Test
   void deposedLeaderWritesToNeitherSide() {
     put(DEFAULTS);
-    BridgeScheduler deposed = leader;
+    JobRunner deposed = leader;
     register(key("first"), Instance.of("10.0.0.9", 1));
     pass();
     elect();
     remote.register("cart", "old", A, PASSING);
     register(key("new"), B);
-    deposed.tick(elapsedMillis + BridgeScheduler.INTERVAL_MILLIS);
+    deposed.tick(elapsedMillis + BridgeJobs.INTERVAL_MILLIS);
     assertEquals(List.of(), copyNames());
     assertEquals(List.of("cart/first"), remote.copyNames());
   }

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.muster.cluster.Await;
+import dev.muster.concurrent.Threads;
 import dev.muster.config.change.RolloutWriter;
 import dev.muster.config.change.request.ChangeRequests;
 import dev.muster.config.change.request.ChangeReviews;
@@ -249,11 +250,7 @@ class RegionGatesTest extends RegionFixture {
     var elected =
         (Reply.Done) standby.store.submit(new Command.Transact(List.of(), election)).join();
     var leader =
-        new FollowScheduler(
-            standby.store,
-            standby.secrets,
-            (state, bridge) -> new Keys(primary, List.of()),
-            standby.lag);
+        FollowJob.runner(standby.store, standby.secrets, (state, bridge) -> new Keys(primary, List.of()), standby.lag, Threads.perTask("follow"));
     leader.begin(new LeaderTerm(elected.revision()));
     leader.tick(0);
     Await.until("the change arrives", () -> standby.contents("a").equals("2"));

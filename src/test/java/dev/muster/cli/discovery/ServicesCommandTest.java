@@ -17,6 +17,7 @@ import dev.muster.store.core.Bytes;
 import dev.muster.store.core.Change;
 import dev.muster.store.core.Command;
 import dev.muster.store.core.NodeLifetime;
+import dev.muster.store.leader.JobRunner;
 import dev.muster.store.leader.LeaderTerm;
 import dev.muster.store.replicated.LocalStore;
 import io.quarkus.test.junit.QuarkusTest;
@@ -39,14 +40,14 @@ class ServicesCommandTest extends CliFixture {
 
   @Inject LocalStore store;
 
-  private HistoryRecorder recorder;
+  private JobRunner recorder;
   private long termMillis;
 
   /** The test server runs no leader tasks. */
   @BeforeEach
   void startRecorder() {
     commit(new Change.Put(LeaderTerm.PATH, Bytes.EMPTY, TreePMap.empty()));
-    recorder = new HistoryRecorder(store, store.clock(), session -> true);
+    recorder = new JobRunner(store, Runnable::run, leadership -> new HistoryRecorder(leadership, store.clock(), session -> true));
     recorder.begin(new LeaderTerm(store.local().revision()));
     record();
   }

@@ -9,9 +9,10 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.muster.cli.CliFixture;
 import dev.muster.cli.api.ApiClient;
 import dev.muster.cluster.Await;
+import dev.muster.concurrent.Threads;
 import dev.muster.config.label.SharedLabel;
 import dev.muster.config.secret.Secrets;
-import dev.muster.gitsource.SourceScheduler;
+import dev.muster.gitsource.SourceJob;
 import dev.muster.gitsource.git.GitClient;
 import dev.muster.gitsource.git.GitDaemon;
 import dev.muster.gitsource.git.TestRepository;
@@ -66,7 +67,7 @@ class SourceCommandsTest extends CliFixture {
             new Change.Ensure(LeaderTerm.PATH.parent(), NodeLifetime.persistent()),
             new Change.Put(LeaderTerm.PATH, Bytes.EMPTY, Change.attributes(Map.of())));
     var claimed = (Reply.Done) store.submit(new Command.Transact(List.of(), claim)).join();
-    var scheduler = new SourceScheduler(store, secrets, () -> git);
+    var scheduler = SourceJob.runner(store, secrets, () -> git, store.clock()::millis, Threads.perTask("git-sync"));
     scheduler.begin(new LeaderTerm(claimed.revision()));
     var unused =
         leader.scheduleWithFixedDelay(() -> scheduler.tick(0), 0, 20, TimeUnit.MILLISECONDS);

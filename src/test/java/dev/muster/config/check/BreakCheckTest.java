@@ -18,7 +18,7 @@ import dev.muster.config.change.Initiator;
 import dev.muster.config.change.ItemVersion;
 import dev.muster.config.change.request.ChangeRequests;
 import dev.muster.config.change.request.Proposal;
-import dev.muster.config.change.request.ScheduledRequests;
+import dev.muster.config.change.request.ScheduledRequest;
 import dev.muster.config.effective.EffectiveConfigs;
 import dev.muster.config.effective.Preview;
 import dev.muster.config.effective.layer.ClientSpec;
@@ -42,6 +42,7 @@ import dev.muster.store.core.Command;
 import dev.muster.store.core.NodeLifetime;
 import dev.muster.store.core.Reply;
 import dev.muster.store.core.State;
+import dev.muster.store.leader.JobRunner;
 import dev.muster.store.leader.LeaderTerm;
 import dev.muster.store.namespace.NamespaceNodes;
 import java.util.List;
@@ -236,7 +237,7 @@ class BreakCheckTest {
     assertPasses(fixture.requests.schedule("n", 1, 1, ann).join());
     fixture.put("cart.yaml", "muster.include: shared/db.yaml");
 
-    var scheduler = new ScheduledRequests(fixture.store, fixture.secrets, fixture.store.clock());
+    var scheduler = new JobRunner(fixture.store, Runnable::run, leadership -> ScheduledRequest.all(leadership, fixture.secrets, fixture.store.clock()));
     long term =
         fixture
                     .store

@@ -19,6 +19,7 @@ import dev.muster.store.core.Node;
 import dev.muster.store.core.NodeLifetime;
 import dev.muster.store.core.Path;
 import dev.muster.store.core.Reply;
+import dev.muster.store.leader.JobRunner;
 import dev.muster.store.leader.LeaderTerm;
 import dev.muster.store.leader.NodeReaper;
 import java.util.List;
@@ -202,7 +203,7 @@ class DeliveryRetentionTest extends DeliveryFixture {
                 new Change.Ensure(LeaderTerm.PATH.parent(), NodeLifetime.persistent()),
                 new Change.Put(LeaderTerm.PATH, Bytes.utf8("one"), TreePMap.empty())));
     Reply.Done claimed = (Reply.Done) store.submit(claim).join();
-    NodeReaper reaper = new NodeReaper(store, path -> false, 0, () -> clockMillis);
+    JobRunner reaper = new JobRunner(store, Runnable::run, leadership -> new NodeReaper(leadership, path -> false, 0, () -> clockMillis));
     reaper.begin(new LeaderTerm(claimed.revision()));
     reaper.tick(0);
   }

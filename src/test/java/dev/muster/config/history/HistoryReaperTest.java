@@ -15,6 +15,7 @@ import dev.muster.store.core.Change;
 import dev.muster.store.core.Command;
 import dev.muster.store.core.NodeLifetime;
 import dev.muster.store.core.Reply;
+import dev.muster.store.leader.JobRunner;
 import dev.muster.store.leader.LeaderTerm;
 import dev.muster.store.replicated.LocalStore;
 import dev.muster.store.replicated.write.Precondition;
@@ -32,7 +33,7 @@ class HistoryReaperTest {
   private final LocalStore store = new LocalStore(() -> clockMillis, Runnable::run);
   private final Namespaces namespaces = new Namespaces(store);
   private final DirectChanges configs = new DirectChanges(store);
-  private final HistoryReaper reaper = new HistoryReaper(store, () -> clockMillis);
+  private final JobRunner reaper = new JobRunner(store, Runnable::run, leadership -> new HistoryReaper(leadership, () -> clockMillis));
 
   @BeforeEach
   void begin() {
@@ -202,7 +203,7 @@ class HistoryReaperTest {
 
   @Test
   void spreadsScanOverTicksAndThenPauses() {
-    int count = HistoryReaper.SCANNED_MAX + HistoryReaper.IN_FLIGHT_MAX;
+    int count = HistoryReaper.SCANNED_MAX + 64;
     for (int i = 0; i < count; i++) {
       put("x" + i, "1");
       if (i % 100 == 0) {

@@ -9,6 +9,7 @@ import dev.muster.store.core.Command;
 import dev.muster.store.core.Guard;
 import dev.muster.store.core.NodeLifetime;
 import dev.muster.store.core.Reply;
+import dev.muster.store.leader.JobRunner;
 import dev.muster.store.leader.LeaderTerm;
 import dev.muster.store.replicated.LocalStore;
 import java.util.ArrayList;
@@ -41,7 +42,7 @@ class MasterKeyRotationTest {
                   List.of(
                       new Change.Ensure(LeaderTerm.PATH.parent(), NodeLifetime.persistent()),
                       new Change.Put(LeaderTerm.PATH, Bytes.utf8("n1"), TreePMap.empty()))));
-      MasterKeyRotation rotation = new MasterKeyRotation(store, masterKeys, Runnable::run);
+      JobRunner rotation = new JobRunner(store, Runnable::run, leadership -> new MasterKeyRotation(leadership, masterKeys));
       rotation.begin(new LeaderTerm(termRevision));
 
       file.set(newKey + "," + TestMasterKeys.text("old"));

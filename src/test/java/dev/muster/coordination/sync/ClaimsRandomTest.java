@@ -10,6 +10,7 @@ import dev.muster.store.core.Command;
 import dev.muster.store.core.NodeLifetime;
 import dev.muster.store.core.Reply;
 import dev.muster.store.core.State;
+import dev.muster.store.leader.JobRunner;
 import dev.muster.store.leader.LeaderTerm;
 import dev.muster.store.namespace.NamespaceNodes;
 import dev.muster.store.replicated.ForwardingStore;
@@ -92,7 +93,7 @@ class ClaimsRandomTest {
             store -> new CheckedStore(store, this::check));
     private final Random random;
     private final List<Claims> nodes;
-    private final HandoverTask handover;
+    private final JobRunner handover;
     private final List<Long> sessions = new ArrayList<>();
     private final List<CompletableFuture<?>> requests = new ArrayList<>();
     private final Map<SyncKey, Long> newestToken = new HashMap<>();
@@ -104,7 +105,7 @@ class ClaimsRandomTest {
       this.random = random;
       this.nodes =
           List.of(fixture.claims, fixture.claimsOfAnotherNode(), fixture.claimsOfAnotherNode());
-      this.handover = new HandoverTask(new CheckedStore(fixture.store, this::check));
+      this.handover = new JobRunner(new CheckedStore(fixture.store, this::check), Runnable::run, HandoverTask::new);
       track(fixture.claims.configure(KEYS.get(3), new SyncSettings(3, 0)));
       deliverReplies();
       track(fixture.claims.configure(KEYS.get(2), new SyncSettings(null, 1_000)));

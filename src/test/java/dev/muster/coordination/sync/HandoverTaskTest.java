@@ -12,6 +12,7 @@ import dev.muster.store.core.Bytes;
 import dev.muster.store.core.Change;
 import dev.muster.store.core.Command;
 import dev.muster.store.core.NodeLifetime;
+import dev.muster.store.leader.JobRunner;
 import dev.muster.store.leader.LeaderTerm;
 import java.util.ArrayList;
 import java.util.List;
@@ -25,7 +26,7 @@ class HandoverTaskTest {
 
   private final SyncFixture fixture = new SyncFixture();
   private final Claims claims = fixture.claims;
-  private final HandoverTask task = new HandoverTask(fixture.store);
+  private final JobRunner task = new JobRunner(fixture.store, Runnable::run, HandoverTask::new);
   private long clock;
 
   @AfterEach

@@ -19,11 +19,13 @@ import dev.muster.service.problem.ProblemScans;
 import dev.muster.store.core.Bytes;
 import dev.muster.store.core.Change;
 import dev.muster.store.core.Path;
+import dev.muster.store.leader.JobRunner;
 import dev.muster.store.leader.LeaderTask;
 import dev.muster.store.leader.LeaderTerm;
 import dev.muster.store.leader.MemoryHeartbeats;
 import dev.muster.store.leader.NodeReaper;
 import dev.muster.store.leader.SessionExpiry;
+import dev.muster.store.leader.SteppedThreads;
 import dev.muster.store.replicated.LocalStore;
 import dev.muster.store.session.Sessions;
 import java.util.HashMap;
@@ -52,6 +54,8 @@ abstract class HistoryFixture {
   /** The sessions that send heartbeats, by their instance. */
   final Map<InstanceKey, Long> running = new HashMap<>();
 
+  final SteppedThreads threads = new SteppedThreads();
+  private LeaderTask recorder;
   private List<LeaderTask> tasks = List.of();
   private SessionExpiry expiry;
   private long termMillis;
@@ -66,13 +70,13 @@ abstract class HistoryFixture {
   final void electLeader() {
     var monitor = new LeaseMonitor(store, statusWriter, store.clock());
     expiry = new SessionExpiry(store, monitor);
+    recorder = new JobRunner(store, threads, leadership -> new HistoryRecorder(leadership, store.clock(), monitor::hasExpired));
     tasks =
         List.of(
             monitor,
             expiry,
-            new NodeReaper(
-                store, path -> path.isAtOrUnder(InstanceKey.SERVICES), 60_000, store.clock()),
-            new HistoryRecorder(store, store.clock(), monitor::hasExpired));
+            new JobRunner(store, Runnable::run, leadership -> new NodeReaper(leadership, path -> path.isAtOrUnder(InstanceKey.SERVICES), 60_000, store.clock())),
+            recorder);
     var claim = new Change.Put(LeaderTerm.PATH, Bytes.EMPTY, TreePMap.empty());
     var term = new LeaderTerm(world.commit(List.of(claim)));
     tasks.forEach(task -> task.begin(term));
@@ -85,7 +89,7 @@ abstract class HistoryFixture {
 
   /** Lets time pass in which the recorder gets no turn. */
   final void advanceWithoutHistory(long millis) {
-    advance(millis, tasks.stream().filter(task -> !(task instanceof HistoryRecorder)).toList());
+    advance(millis, tasks.stream().filter(task -> !task.equals(recorder)).toList());
   }
 
   private void advance(long millis, List<LeaderTask> ticking) {

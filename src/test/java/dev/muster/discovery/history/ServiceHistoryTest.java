@@ -188,6 +188,7 @@ class ServiceHistoryTest extends HistoryFixture {
       store.stall();
       advance(1_000);
       store.failStalled(outcome);
+      threads.settle();
       store.resume();
       start(key(2), registration(2));
       deregister(2);

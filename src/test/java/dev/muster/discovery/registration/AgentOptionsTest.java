@@ -17,6 +17,7 @@ import dev.muster.discovery.instance.InstanceKey;
 import dev.muster.discovery.instance.InstanceStatus;
 import dev.muster.discovery.protection.LeaseFixture;
 import dev.muster.store.core.Node;
+import dev.muster.store.leader.JobRunner;
 import dev.muster.store.leader.LeaderTerm;
 import dev.muster.store.leader.MemoryHeartbeats;
 import dev.muster.store.session.Sessions;
@@ -123,7 +124,7 @@ class AgentOptionsTest extends LeaseFixture {
   @Test
   void isRemovedOnlyAfterStayingCriticalForTheWholeDelay() {
     put(LEASED);
-    CriticalReaper reaper = reaper();
+    JobRunner reaper = reaper();
     wallClockMillis += REMOVE_AFTER_MILLIS;
     report(Health.PASSING);
     report(Health.CRITICAL);
@@ -164,8 +165,8 @@ class AgentOptionsTest extends LeaseFixture {
   void isNotRemovedByANewOrDeposedLeader() {
     put(LEASED);
     wallClockMillis += REMOVE_AFTER_MILLIS;
-    CriticalReaper deposed = reaper();
-    CriticalReaper current = reaper();
+    JobRunner deposed = reaper();
+    JobRunner current = reaper();
     deposed.tick(CriticalReaper.INITIAL_DELAY_MILLIS);
     current.tick(CriticalReaper.INITIAL_DELAY_MILLIS - 1);
     assertNotNull(node(1));
@@ -173,9 +174,9 @@ class AgentOptionsTest extends LeaseFixture {
     assertNull(node(1));
   }
 
-  private CriticalReaper reaper() {
+  private JobRunner reaper() {
     electLeader();
-    var reaper = new CriticalReaper(store, () -> wallClockMillis);
+    var reaper = new JobRunner(store, Runnable::run, leadership -> new CriticalReaper(leadership, () -> wallClockMillis));
     reaper.begin(
         new LeaderTerm(store.local().tree().find(LeaderTerm.PATH).stat().modifiedRevision()));
     return reaper;

@@ -7,6 +7,7 @@ import dev.muster.discovery.instance.InstanceKey;
 import dev.muster.discovery.instance.InstanceLimits;
 import dev.muster.discovery.protection.LeaseFixture;
 import dev.muster.store.core.Command;
+import dev.muster.store.leader.JobRunner;
 import dev.muster.store.leader.LeaderTerm;
 import java.util.List;
 import java.util.Map;
@@ -24,7 +25,7 @@ class OverrideReaperTest extends LeaseFixture {
     keys.forEach(
         key -> InstanceOverrides.edit(store, InstanceLimits.DEFAULT, key, new Disable()).join());
     electLeader();
-    var reaper = new OverrideReaper(store);
+    var reaper = new JobRunner(store, Runnable::run, OverrideReaper::new);
     reaper.begin(
         new LeaderTerm(store.local().tree().find(LeaderTerm.PATH).stat().modifiedRevision()));
 

@@ -7,6 +7,7 @@ import dev.muster.discovery.protection.LeaseMonitor;
 import dev.muster.outbox.WebhookFixture;
 import dev.muster.store.core.Bytes;
 import dev.muster.store.core.Change;
+import dev.muster.store.leader.JobRunner;
 import dev.muster.store.leader.LeaderTask;
 import dev.muster.store.leader.LeaderTerm;
 import dev.muster.store.leader.SessionExpiry;
@@ -106,9 +107,9 @@ final class SimulatedCluster {
         List.of(
             monitor,
             expiry,
-            new CriticalReaper(store, this::now),
-            new ServiceMonitor(store, this::now),
-            new HistoryRecorder(store, this::now, monitor::hasExpired));
+            new JobRunner(store, Runnable::run, leadership -> new CriticalReaper(leadership, this::now)),
+            new JobRunner(store, Runnable::run, leadership -> new ServiceMonitor(leadership, this::now)),
+            new JobRunner(store, Runnable::run, leadership -> new HistoryRecorder(leadership, this::now, monitor::hasExpired)));
     var claim = new Change.Put(LeaderTerm.PATH, Bytes.EMPTY, TreePMap.empty());
     var term = new LeaderTerm(fixture.commit(List.of(claim)));
     tasks.forEach(task -> task.begin(term));

@@ -13,7 +13,7 @@ import dev.muster.config.effective.layer.RepositoryLayout;
 import dev.muster.config.label.write.LabelBudget;
 import dev.muster.config.transfer.TransferLimits;
 import dev.muster.gitsource.Fingerprints;
-import dev.muster.gitsource.SourceScheduler;
+import dev.muster.gitsource.SourceJob;
 import dev.muster.gitsource.SourceSettings;
 import dev.muster.gitsource.git.GitSshServer.SshKey;
 import dev.muster.outbound.OutboundPolicy;
@@ -365,6 +365,6 @@ class GitClientTest {
             row("Space for all labels", "%d%% of the data budget", LabelBudget.ALL_PERCENT),
             row("Patterns in one list", "%d", SourceSettings.PATTERNS_MAX),
             row("Redirects", "%d", GitLimits.REDIRECTS_MAX),
-            row("Concurrent syncs", "%d", SourceScheduler.SYNCS_MAX)));
+            row("Concurrent syncs", "%d", SourceJob.SYNCS_MAX)));
   }
 }

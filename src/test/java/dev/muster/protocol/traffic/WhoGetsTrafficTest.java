@@ -11,6 +11,7 @@ import dev.muster.store.core.Bytes;
 import dev.muster.store.core.Change;
 import dev.muster.store.core.Command;
 import dev.muster.store.core.NodeLifetime;
+import dev.muster.store.leader.JobRunner;
 import dev.muster.store.leader.LeaderTerm;
 import dev.muster.store.replicated.LocalStore;
 import dev.muster.webhook.ServiceMonitor;
@@ -162,7 +163,7 @@ class WhoGetsTrafficTest {
                 new Change.Put(webhook, Bytes.EMPTY, settings.attributes()),
                 new Change.Put(LeaderTerm.PATH, Bytes.EMPTY, TreePMap.empty()))));
     var monitor =
-        new ServiceMonitor(store, () -> store.clock().millis() + TimeUnit.HOURS.toMillis(1));
+        new JobRunner(store, Runnable::run, leadership -> new ServiceMonitor(leadership, () -> store.clock().millis() + TimeUnit.HOURS.toMillis(1)));
     monitor.begin(new LeaderTerm(store.local().revision()));
     monitor.tick(0);
   }

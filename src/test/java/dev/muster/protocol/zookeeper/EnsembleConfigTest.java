@@ -9,6 +9,7 @@ import dev.muster.store.core.Change;
 import dev.muster.store.core.Command;
 import dev.muster.store.core.NodeLifetime;
 import dev.muster.store.core.Reply;
+import dev.muster.store.leader.JobRunner;
 import dev.muster.store.leader.LeaderTerm;
 import dev.muster.store.replicated.ClusterMembership.Role;
 import dev.muster.store.replicated.ClusterStatus.Member;
@@ -32,7 +33,7 @@ class EnsembleConfigTest {
 
   private LocalZooKeeperAdapter server;
   private ZooKeeper client;
-  private EnsembleConfig task;
+  private JobRunner task;
   private List<Member> members;
   private long nowMillis;
 
@@ -47,7 +48,7 @@ class EnsembleConfigTest {
     var claim =
         new Command.Transact(
             List.of(), List.of(new Change.Ensure(LeaderTerm.PATH, NodeLifetime.persistent())));
-    task = new EnsembleConfig(server.store, () -> members);
+    task = new JobRunner(server.store, Runnable::run, leadership -> new EnsembleConfig(leadership, () -> members));
     task.begin(new LeaderTerm(((Reply.Done) server.store.submit(claim).join()).revision()));
   }
 

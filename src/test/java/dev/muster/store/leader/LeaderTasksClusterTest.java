@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.muster.cluster.Await;
+import dev.muster.concurrent.Threads;
 import dev.muster.store.core.Bytes;
 import dev.muster.store.core.Change;
 import dev.muster.store.core.Command;
@@ -55,7 +56,7 @@ class LeaderTasksClusterTest {
           new LeaderTasks(
               store,
               List.of(
-                  expiry, new NodeReaper(store, path -> false, 30_000, System::currentTimeMillis)));
+                  expiry, new JobRunner(store, Threads.virtual("job"), leadership -> new NodeReaper(leadership, path -> false, 30_000, System::currentTimeMillis))));
       heartbeats.start();
       leaderTasks.start();
     }

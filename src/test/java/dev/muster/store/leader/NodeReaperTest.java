@@ -22,8 +22,9 @@ class NodeReaperTest {
   private long clockMillis = 1_000_000;
   private final LocalStore log = new LocalStore(() -> clockMillis, Runnable::run);
   private final SimulatedLeaderStore store = new SimulatedLeaderStore(log, "n1");
-  private final NodeReaper reaper =
-      new NodeReaper(store, path -> path.isAtOrUnder(Path.of("/short")), GRACE, () -> clockMillis);
+  private final SteppedThreads threads = new SteppedThreads();
+  private final JobRunner reaper =
+      new JobRunner(store, threads, leadership -> new NodeReaper(leadership, path -> path.isAtOrUnder(Path.of("/short")), GRACE, () -> clockMillis));
 
   @AfterEach
   void close() {
@@ -38,6 +39,11 @@ class NodeReaperTest {
   private void tickAfter(long millis) {
     clockMillis += millis;
     reaper.tick(0);
+  }
+
+  private void deliverDelayed() {
+    store.deliverDelayed();
+    threads.settle();
   }
 
   private boolean exists(String path) {
@@ -130,7 +136,7 @@ class NodeReaperTest {
     store.create("/filled/child", NodeLifetime.persistent());
     delete("/anew");
     store.create("/anew", new NodeLifetime.Ttl(TTL));
-    store.deliverDelayed();
+    deliverDelayed();
     assertTrue(exists("/set") && exists("/filled") && exists("/anew"));
   }
 
@@ -141,13 +147,13 @@ class NodeReaperTest {
     store.delayCommands();
     tickAfter(TTL + 1);
     log.submitFromOtherNode(LeaderTerm.claim(log.local(), "n2", 2, List.of()));
-    store.deliverDelayed();
+    deliverDelayed();
     assertTrue(exists("/t"));
   }
 
   @Test
   void limitsDeletesInFlight() {
-    int count = 2 * NodeReaper.COMMANDS_IN_FLIGHT_MAX + 10;
+    int count = 2 * Job.WRITES_IN_FLIGHT_MAX + 10;
     for (int i = 0; i < count; i++) {
       store.create("/t" + i, new NodeLifetime.Ttl(TTL));
     }
@@ -155,13 +161,13 @@ class NodeReaperTest {
     store.delayCommands();
     tickAfter(TTL + 1);
     tickAfter(0);
-    assertEquals(NodeReaper.COMMANDS_IN_FLIGHT_MAX, store.submitted.size());
+    assertEquals(Job.WRITES_IN_FLIGHT_MAX, store.submitted.size());
     for (int i = 0; i < 4; i++) {
-      store.deliverDelayed();
+      deliverDelayed();
       store.delayCommands();
       tickAfter(0);
     }
-    store.deliverDelayed();
+    deliverDelayed();
     assertEquals(0, log.local().tree().expirable().size());
     assertEquals(count, store.submitted.size(), "each is deleted once");
   }
@@ -191,7 +197,7 @@ class NodeReaperTest {
     store.create("/t", new NodeLifetime.Ttl(TTL));
     store.create("/c", NodeLifetime.container());
     List<Path> scanned = new ArrayList<>();
-    var counting = new NodeReaper(store, path -> !scanned.add(path), GRACE, () -> clockMillis);
+    var counting = new JobRunner(store, threads, leadership -> new NodeReaper(leadership, path -> !scanned.add(path), GRACE, () -> clockMillis));
     Command claim = LeaderTerm.claim(log.local(), "n1", 1, List.of());
     counting.begin(new LeaderTerm(((Reply.Done) log.submitFromOtherNode(claim)).revision()));
     counting.tick(0);
@@ -216,9 +222,10 @@ class NodeReaperTest {
     tickAfter(0);
     assertEquals(2, store.submitted.size(), "one command per term");
     store.deliverOldest(); // the earlier term's command is rejected
+    threads.settle();
     tickAfter(0);
     assertEquals(2, store.submitted.size(), "this term's command is still in flight");
-    store.deliverDelayed();
+    deliverDelayed();
     assertFalse(exists("/t"));
   }
 
@@ -230,7 +237,7 @@ class NodeReaperTest {
     tickAfter(TTL + 1);
     reaper.end();
     begin();
-    store.deliverDelayed(); // the earlier term's command is rejected
+    deliverDelayed(); // the earlier term's command is rejected
     assertTrue(exists("/t"));
     tickAfter(0);
     assertFalse(exists("/t"));

@@ -46,7 +46,7 @@ final class SimulatedLeaderStore extends ForwardingStore {
     delaying = true;
   }
 
-  void deliverDelayed() {
+  synchronized void deliverDelayed() {
     delaying = false;
     while (!delayed.isEmpty()) {
       deliverOldest();
@@ -114,7 +114,7 @@ final class SimulatedLeaderStore extends ForwardingStore {
   }
 
   @Override
-  public CompletableFuture<Reply> submit(Command command, WhenFull whenFull) {
+  public synchronized CompletableFuture<Reply> submit(Command command, WhenFull whenFull) {
     submitted.add(command);
     if (!delaying) {
       return log.submit(command, whenFull);

@@ -28,6 +28,7 @@ import dev.muster.store.core.NodeLifetime;
 import dev.muster.store.core.Path;
 import dev.muster.store.core.Reply;
 import dev.muster.store.core.State;
+import dev.muster.store.leader.JobRunner;
 import dev.muster.store.leader.LeaderTerm;
 import dev.muster.store.namespace.NamespaceNodes;
 import dev.muster.store.replicated.LocalStore;
@@ -113,7 +114,7 @@ final class Fleet implements AutoCloseable {
   final OptIns optIns = new OptIns(this, processes.contacts);
   private final PodClients clients = new PodClients(this, processes);
   private final MutualWaits mutualWaits = new MutualWaits(this);
-  private final HistoryRecorder history = new HistoryRecorder(store, store.clock(), any -> false);
+  private final JobRunner history = new JobRunner(store, Runnable::run, leadership -> new HistoryRecorder(leadership, store.clock(), any -> false));
   private final CanarySeats seats = new CanarySeats(store);
   final DeliveryRecorder deliveries =
       new DeliveryRecorder(

@@ -38,6 +38,7 @@ import dev.muster.store.core.Node;
 import dev.muster.store.core.NodeLifetime;
 import dev.muster.store.core.Path;
 import dev.muster.store.core.Reply;
+import dev.muster.store.leader.JobRunner;
 import dev.muster.store.leader.LeaderTerm;
 import dev.muster.store.replicated.CapacityReserve;
 import dev.muster.store.replicated.LocalStore;
@@ -71,13 +72,11 @@ class RolloutProgressTest {
           DeliveryRecorder.FailureHandler.NONE);
   private final List<String> auditEvents = new ArrayList<>();
   private final RolloutProgress progress = progress();
-  private final AuditOutbox outbox =
-      new AuditOutbox(
-          store,
-          attempts -> {
+  private final JobRunner outbox =
+      new JobRunner(store, Runnable::run, leadership -> new AuditOutbox(leadership, attempts -> {
             attempts.forEach(this::recordEvent);
             return CompletableFuture.completedFuture(null);
-          });
+          }));
 
   private RolloutProgress progress() {
     return new RolloutProgress(

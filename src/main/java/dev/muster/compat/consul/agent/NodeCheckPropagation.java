@@ -12,8 +12,8 @@ import dev.muster.store.core.Limits;
 import dev.muster.store.core.Node;
 import dev.muster.store.core.Path;
 import dev.muster.store.core.State;
-import dev.muster.store.leader.LeaderTask;
-import dev.muster.store.leader.LeaderTerm;
+import dev.muster.store.leader.Job;
+import dev.muster.store.leader.Leadership;
 import dev.muster.store.replicated.ReplicatedStore;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -35,25 +35,21 @@ import java.util.stream.Stream;
  * <p>A request does this for the Consul node that it changes. The leader does it for expiries and
  * probe results, and removes the checks of deleted services.
  */
-public final class NodeCheckPropagation implements LeaderTask {
+public final class NodeCheckPropagation extends Job {
   private static final int COMPONENTS_MAX = 16;
   private static final long SWEEP_INTERVAL_MILLIS = 60_000;
 
   /** How often to look for updates that a request left undone, which visits many instances. */
   private static final long REPAIR_INTERVAL_MILLIS = 2_000;
 
-  private final ReplicatedStore store;
-
   /** By namespace, a revision at which every instance was up to date. */
   private final Map<String, Long> upToDateAt = new HashMap<>();
 
-  private CompletableFuture<?> inFlight = CompletableFuture.completedFuture(null);
-  private LeaderTerm leaderTerm = new LeaderTerm(0);
   private long lastSweepMillis;
   private long lastRepairMillis;
 
-  public NodeCheckPropagation(ReplicatedStore store) {
-    this.store = store;
+  public NodeCheckPropagation(Leadership leader) {
+    super(leader, "the propagation of Consul's node checks");
   }
 
   /** Updates the instances on one Consul node. The leader completes any updates that remain. */
@@ -61,7 +57,7 @@ public final class NodeCheckPropagation implements LeaderTask {
     State state = store.local();
     Stream<Path> instances =
         state.tree().instances().withIdPrefix(namespace, InstanceIds.prefix(node));
-    return submit(store, state, List.of(), updates(state, namespace, instances));
+    return write(store, state, List.of(), updates(state, namespace, instances));
   }
 
   /**
@@ -73,50 +69,46 @@ public final class NodeCheckPropagation implements LeaderTask {
   }
 
   @Override
-  public void begin(LeaderTerm term) {
-    leaderTerm = term;
-    lastSweepMillis = 0;
-    lastRepairMillis = 0;
-    upToDateAt.clear();
+  protected boolean isDue(State state) {
+    boolean repair = leader.termMillis() - lastRepairMillis >= REPAIR_INTERVAL_MILLIS;
+    for (var namespace : state.tree().children(InstanceKey.SERVICES).entrySet()) {
+      Node records = namespace.getValue().child(AgentOptions.NODES_SERVICE);
+      if (records != null && (repair || haveChanged(namespace.getKey(), records))) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  private boolean haveChanged(String namespace, Node records) {
+    return records.stat().subtreeRevision() > upToDateAt.getOrDefault(namespace, 0L);
   }
 
   @Override
-  public void end() {}
-
-  @Override
-  public void tick(long termMillis) {
-    State state = store.local();
-    Node all = state.tree().find(InstanceKey.SERVICES);
-    if (all == null || !inFlight.isDone()) {
-      return;
-    }
-    boolean sweep = termMillis - lastSweepMillis >= SWEEP_INTERVAL_MILLIS;
-    lastSweepMillis = sweep ? termMillis : lastSweepMillis;
-    boolean repair = sweep || termMillis - lastRepairMillis >= REPAIR_INTERVAL_MILLIS;
-    lastRepairMillis = repair ? termMillis : lastRepairMillis;
-    upToDateAt.keySet().retainAll(all.children().keySet());
-    List<CompletableFuture<?>> writes = new ArrayList<>();
-    all.children()
-        .forEach((namespace, services) -> {
-          Node records = services.child(AgentOptions.NODES_SERVICE);
-          long since = upToDateAt.getOrDefault(namespace, 0L);
-          boolean recordsChanged = records != null && records.stat().subtreeRevision() > since;
-          if (records == null || !(recordsChanged || repair)) {
-            return;
-          }
-          List<Change> changes =
-              updates(
-                  state, namespace, changedAfter(recordsChanged ? 0 : since, namespace, services));
-          if (changes.isEmpty()) {
-            upToDateAt.put(namespace, state.revision());
-          }
-          for (List<Change> batch :
-              List.of(
-                  changes, sweep ? deleteOrphanedChecks(state, namespace) : List.<Change>of())) {
-            writes.add(submit(store, state, List.of(leaderTerm.fence()), batch));
-          }
-        });
-    inFlight = CompletableFuture.allOf(writes.toArray(CompletableFuture[]::new));
+  protected void run(State state) {
+    long nowMillis = leader.termMillis();
+    boolean sweep = nowMillis - lastSweepMillis >= SWEEP_INTERVAL_MILLIS;
+    lastSweepMillis = sweep ? nowMillis : lastSweepMillis;
+    boolean repair = sweep || nowMillis - lastRepairMillis >= REPAIR_INTERVAL_MILLIS;
+    lastRepairMillis = repair ? nowMillis : lastRepairMillis;
+    Map<String, Node> all = state.tree().children(InstanceKey.SERVICES);
+    upToDateAt.keySet().retainAll(all.keySet());
+    List<Guard> fence = List.of(leader.fence());
+    all.forEach((namespace, services) -> {
+      Node records = services.child(AgentOptions.NODES_SERVICE);
+      if (records == null || !(repair || haveChanged(namespace, records))) {
+        return;
+      }
+      long since = haveChanged(namespace, records) ? 0 : upToDateAt.getOrDefault(namespace, 0L);
+      List<Change> changes = updates(state, namespace, changedAfter(since, namespace, services));
+      if (changes.isEmpty()) {
+        upToDateAt.put(namespace, state.revision());
+      }
+      overlap(write(leader.store(), state, fence, changes));
+      if (sweep) {
+        overlap(write(leader.store(), state, fence, deleteOrphanedChecks(state, namespace)));
+      }
+    });
   }
 
   /** Returns the instances that changed after a revision. */
@@ -229,7 +221,7 @@ public final class NodeCheckPropagation implements LeaderTask {
   }
 
   /** Applies the changes unless one of their nodes has changed since the state. */
-  private static CompletableFuture<?> submit(
+  private static CompletableFuture<?> write(
       ReplicatedStore store, State state, List<Guard> fence, List<Change> changes) {
     if (changes.isEmpty()) {
       return CompletableFuture.completedFuture(null);

@@ -1,14 +1,11 @@
 package dev.muster.config.application.process;
 
-import dev.muster.config.ParseExecutor;
 import dev.muster.config.delivery.Deliveries;
 import dev.muster.config.delivery.DeliveryQuota;
 import dev.muster.store.core.Change;
-import dev.muster.store.core.Command;
-import dev.muster.store.core.Guard;
 import dev.muster.store.core.State;
-import dev.muster.store.leader.LeaderTask;
-import dev.muster.store.leader.LeaderTerm;
+import dev.muster.store.leader.Job;
+import dev.muster.store.leader.Leadership;
 import dev.muster.store.namespace.NamespaceNodes;
 import dev.muster.store.replicated.ReplicatedStore;
 import java.util.ArrayList;
@@ -23,15 +20,15 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A leader task that marks the processes that have ended, and later forgets them. A process runs as
+ * Marks the processes that have ended, and later forgets them. A process runs as
  * long as a node is in {@linkplain Presence contact} with it or its instance is registered. Only
  * the time that this leader has observed counts as silence, so a new leader ends nothing early. An
  * overload counts as it does for leases.
  *
- * <p>The task also renews the reads of running processes. When a quota runs short, it frees the
+ * <p>The job also renews the reads of running processes. When a quota runs short, it frees the
  * records of ended processes, so that they never take the place of running ones.
  */
-public final class ProcessReaper implements LeaderTask {
+public final class ProcessReaper extends Job {
   public static final long ROUND_MILLIS = 3_000;
 
   /** The pause after a search of all delivery records has found none to free. */
@@ -41,73 +38,46 @@ public final class ProcessReaper implements LeaderTask {
   private final RegisteredInstance.Decoder decoder;
   private final Supplier<CompletableFuture<Presence>> presence;
   private final LongSupplier silenceClockMillis;
-  private Term term = new Term(new LeaderTerm(0));
-  private CompletableFuture<?> round = CompletableFuture.completedFuture(null);
-  private long nextRoundMillis;
+  private final Map<String, ProcessCensus> byNamespace = new HashMap<>();
+
+  /** When a node last failed to respond, and since when one has in every round; or null. */
+  private @Nullable Long incompleteMillis;
+
+  private @Nullable Long incompleteSinceMillis;
+
+  private long nextSearchMillis;
 
   public ProcessReaper(
-      ReplicatedStore store,
+      Leadership leader,
       RegisteredInstance.Decoder decoder,
       Supplier<CompletableFuture<Presence>> presence,
       LongSupplier silenceClockMillis) {
-    this.store = store;
+    super(leader, "the search for ended processes");
+    this.store = leader.store();
     this.decoder = decoder;
     this.presence = presence;
     this.silenceClockMillis = silenceClockMillis;
   }
 
   @Override
-  public void begin(LeaderTerm leaderTerm) {
-    term = new Term(leaderTerm);
-    nextRoundMillis = 0;
+  protected boolean isDue(State state) {
+    return millisSinceStart() >= ROUND_MILLIS
+        && (state.tree().find(NamespaceNodes.PROCESSES) != null
+            || state.tree().find(Deliveries.ALL) != null);
   }
 
   @Override
-  public void end() {}
-
-  @Override
-  public void tick(long termMillis) {
-    if (round.isDone() && termMillis >= nextRoundMillis) {
-      nextRoundMillis = termMillis + ROUND_MILLIS;
-      round = runRound();
-    }
-  }
-
-  /** Collects the presence and submits its consequences. Rounds must not overlap. */
-  CompletableFuture<?> runRound() {
-    State before = store.local();
-    if (before.tree().find(NamespaceNodes.PROCESSES) == null
-        && before.tree().find(Deliveries.ALL) == null) {
-      return CompletableFuture.completedFuture(null);
-    }
-    Term current = term;
+  protected void run(State before) {
     long nowMillis = silenceClockMillis.getAsLong();
-    return presence
-        .get()
-        .thenCompose(found -> ParseExecutor.run(true, () -> current.plan(found, nowMillis)))
-        .thenCompose(commands ->
-            CompletableFuture.allOf(
-                commands.stream().map(store::submit).toArray(CompletableFuture[]::new)));
+    Presence found = presence.get().join();
+    for (List<Change> changes : plan(store.local(), found, nowMillis)) {
+      if (!changes.isEmpty()) {
+        submit(List.of(), changes);
+      }
+    }
   }
 
-  /** What one term has observed. Only one round at a time uses it. */
-  private final class Term {
-    private final LeaderTerm leaderTerm;
-    private final Map<String, ProcessCensus> byNamespace = new HashMap<>();
-
-    /** When a node last failed to respond, and since when one has in every round; or null. */
-    private @Nullable Long incompleteMillis;
-
-    private @Nullable Long incompleteSinceMillis;
-
-    private long nextSearchMillis;
-
-    Term(LeaderTerm leaderTerm) {
-      this.leaderTerm = leaderTerm;
-    }
-
-    List<Command> plan(Presence found, long nowMillis) {
-      State state = store.local();
+  private List<List<Change>> plan(State state, Presence found, long nowMillis) {
       if (found.isComplete()) {
         incompleteSinceMillis = null;
       } else {
@@ -130,11 +100,7 @@ public final class ProcessReaper implements LeaderTask {
           || nowMillis - incompleteSinceMillis >= ProcessLimits.SILENCE_MILLIS) {
         transactions.addAll(forgetDeliveries(state, found, nowMillis));
       }
-      List<Guard> fence = List.of(leaderTerm.fence());
-      return transactions.stream()
-          .filter(changes -> !changes.isEmpty())
-          .<Command>map(changes -> new Command.Transact(fence, changes))
-          .toList();
+      return transactions;
     }
 
     /** Frees the delivery records of clients that have no process, if their quota runs short. */
@@ -159,6 +125,5 @@ public final class ProcessReaper implements LeaderTask {
         nextSearchMillis = nowMillis + FRUITLESS_PAUSE_MILLIS;
       }
       return transactions;
-    }
   }
 }

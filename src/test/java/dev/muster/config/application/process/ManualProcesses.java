@@ -2,6 +2,7 @@ package dev.muster.config.application.process;
 
 import dev.muster.config.application.process.ProcessRecord.Identity;
 import dev.muster.service.config.rollout.RegisteredInstances;
+import dev.muster.store.leader.JobRunner;
 import dev.muster.store.leader.LeaderTerm;
 import dev.muster.store.replicated.ReplicatedStore;
 import java.util.List;
@@ -12,7 +13,8 @@ import java.util.function.Consumer;
 /** A node's recorder of processes and the leader's reaper, which run only when a test says so. */
 public final class ManualProcesses {
   private final ProcessRecorder recorder;
-  private final ProcessReaper reaper;
+  private long rounds;
+  private final JobRunner reaper;
   public final Contacts contacts;
   private long nowMillis;
   private Consumer<BiConsumer<String, String>> watching = add -> {};
@@ -24,7 +26,7 @@ public final class ManualProcesses {
     this.contacts = new Contacts(store.clock()::millis);
     this.recorder = new ProcessRecorder(store);
     this.reaper =
-        new ProcessReaper(store, new RegisteredInstances(), this::presence, () -> nowMillis);
+        new JobRunner(store, Runnable::run, leadership -> new ProcessReaper(leadership, new RegisteredInstances(), this::presence, () -> nowMillis));
   }
 
   public void begin(LeaderTerm term) {
@@ -52,7 +54,7 @@ public final class ManualProcesses {
   public void reap(long termMillis, String namespace, List<String> connected) {
     watching = add -> connected.forEach(client -> add.accept(namespace, client));
     nowMillis = termMillis;
-    reaper.runRound().join();
+    reaper.tick(++rounds * ProcessReaper.ROUND_MILLIS);
   }
 
   private CompletableFuture<Presence> presence() {

@@ -23,6 +23,7 @@ import dev.muster.store.core.Command;
 import dev.muster.store.core.NodeLifetime;
 import dev.muster.store.core.Path;
 import dev.muster.store.core.Reply;
+import dev.muster.store.leader.JobRunner;
 import dev.muster.store.leader.LeaderTerm;
 import dev.muster.store.replicated.LocalStore;
 import dev.muster.store.replicated.write.Precondition;
@@ -64,8 +65,9 @@ abstract class ProcessFixture {
 
   LeaderTerm term;
   private long termStart;
-  private final ProcessReaper reaper =
-      new ProcessReaper(store, DECODER, this::presence, () -> now - termStart);
+  private long rounds;
+  private final JobRunner reaper =
+      new JobRunner(store, Runnable::run, leadership -> new ProcessReaper(leadership, DECODER, this::presence, () -> now - termStart));
 
   @BeforeEach
   void start() {
@@ -97,7 +99,7 @@ abstract class ProcessFixture {
 
   void reapAfter(long millis) {
     now += millis;
-    reaper.runRound().join();
+    reaper.tick(++rounds * ProcessReaper.ROUND_MILLIS);
   }
 
   long publish(String namespace, String item, String content) {

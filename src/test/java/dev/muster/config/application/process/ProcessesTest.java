@@ -29,6 +29,7 @@ import dev.muster.discovery.instance.InstanceKey;
 import dev.muster.format.selector.Selector;
 import dev.muster.store.core.Bytes;
 import dev.muster.store.core.Change;
+import dev.muster.store.leader.JobRunner;
 import dev.muster.store.namespace.NamespaceNodes;
 import dev.muster.supervision.controller.RolloutProgress;
 import dev.muster.supervision.run.RejectionMonitor;
@@ -471,9 +472,9 @@ class ProcessesTest extends ProcessFixture {
   }
 
   private long reportRejections() {
-    var monitor = new RejectionMonitor(store, DECODER);
+    var monitor = new JobRunner(store, Runnable::run, leadership -> new RejectionMonitor(leadership, DECODER));
     monitor.begin(term);
-    assertTrue(monitor.report(store.local()).join());
+    monitor.tick(0);
     return RejectionMonitor.count(store.local());
   }
 

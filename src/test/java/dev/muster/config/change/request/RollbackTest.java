@@ -35,6 +35,7 @@ import dev.muster.store.core.Change;
 import dev.muster.store.core.Command;
 import dev.muster.store.core.NodeLifetime;
 import dev.muster.store.core.Reply;
+import dev.muster.store.leader.JobRunner;
 import dev.muster.store.leader.LeaderTerm;
 import dev.muster.store.replicated.write.Precondition;
 import java.util.ArrayList;
@@ -200,7 +201,7 @@ class RollbackTest extends PipelineFixture {
   void aRecordIsDeletedWithTheLastOfItsReleases() {
     long first = publishFiles("a.yml", "a: 1", "b.yml", "b: 1");
     publishFiles("a.yml", "a: 2", "b.yml", "b: 2");
-    var reaper = new HistoryReaper(store, store.clock());
+    var reaper = new JobRunner(store, Runnable::run, leadership -> new HistoryReaper(leadership, store.clock()));
     var claim =
         List.<Change>of(
             new Change.Ensure(LeaderTerm.PATH.parent(), NodeLifetime.persistent()),

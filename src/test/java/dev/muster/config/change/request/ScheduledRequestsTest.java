@@ -27,7 +27,9 @@ import dev.muster.store.core.Change;
 import dev.muster.store.core.Command;
 import dev.muster.store.core.NodeLifetime;
 import dev.muster.store.core.Reply;
+import dev.muster.store.leader.JobRunner;
 import dev.muster.store.leader.LeaderTerm;
+import dev.muster.store.leader.SteppedThreads;
 import dev.muster.store.replicated.LocalStore;
 import dev.muster.store.replicated.UnavailableException;
 import dev.muster.store.replicated.write.Precondition;
@@ -49,24 +51,23 @@ class ScheduledRequestsTest {
   private long elapsedMillis;
   private final LocalStore store = new LocalStore(this::clock, Runnable::run);
   private final ChangeRequests requests = new ChangeRequests(store);
+  private final SteppedThreads threads = new SteppedThreads();
   private final DirectChanges configs = new DirectChanges(store);
 
   private final List<AuditEntry> auditLog = new ArrayList<>();
-  private final AuditOutbox outbox =
-      new AuditOutbox(
-          store,
-          attempts -> {
+  private final JobRunner outbox =
+      new JobRunner(store, Runnable::run, leadership -> new AuditOutbox(leadership, attempts -> {
             auditLog.addAll(attempts);
             return CompletableFuture.completedFuture(null);
-          });
+          }));
 
   private long clock() {
     return start + elapsedMillis;
   }
 
-  private ScheduledRequests startLeader() {
-    ScheduledRequests leader =
-        new ScheduledRequests(store, new Secrets(MasterKeys.NONE), this::clock);
+  private JobRunner startLeader() {
+    JobRunner leader =
+        new JobRunner(store, threads, leadership -> ScheduledRequest.all(leadership, new Secrets(MasterKeys.NONE), this::clock));
     LeaderTerm leaderTerm = new LeaderTerm(claimLeadership());
     leader.begin(leaderTerm);
     outbox.begin(leaderTerm);
@@ -123,7 +124,7 @@ class ScheduledRequestsTest {
   }
 
   /** Ticks until the condition holds, because contents are validated on worker threads. */
-  private void tickUntil(ScheduledRequests leader, java.util.function.BooleanSupplier condition) {
+  private void tickUntil(JobRunner leader, java.util.function.BooleanSupplier condition) {
     Await.until(
         "the leader's ticks take effect",
         () -> {
@@ -137,18 +138,18 @@ class ScheduledRequestsTest {
 
   @Test
   void publishesOnceAtScheduledTime() {
-    ScheduledRequests leader = startLeader();
+    JobRunner leader = startLeader();
     long number = schedule("x", start + HOUR);
     elapsedMillis = HOUR - 1;
     leader.tick(elapsedMillis);
     assertEquals("scheduled", find(number).state());
     elapsedMillis = HOUR;
     // A new leader takes over, and the old one has not noticed yet.
-    ScheduledRequests next = startLeader();
+    JobRunner next = startLeader();
     leader.tick(elapsedMillis);
     tickUntil(next, () -> find(number).state().equals("published"));
-    leader.tick(elapsedMillis + 2 * ScheduledRequests.RETRY_MILLIS);
-    next.tick(elapsedMillis + 2 * ScheduledRequests.RETRY_MILLIS);
+    leader.tick(elapsedMillis + 2 * ScheduledRequest.RETRY_MILLIS);
+    next.tick(elapsedMillis + 2 * ScheduledRequest.RETRY_MILLIS);
     assertEquals(1, releases("x"));
     var events = AuditEvents.newest(store.local(), "", 9);
     assertEquals(1, events.size());
@@ -160,7 +161,7 @@ class ScheduledRequestsTest {
 
   @Test
   void recordsFailureAndDoesNotRetry() {
-    ScheduledRequests leader = startLeader();
+    JobRunner leader = startLeader();
     long number = schedule("x", start + HOUR);
     configs.put("n", "x", "text/plain", Bytes.utf8("other"), ANN, NONE).join();
     elapsedMillis = HOUR;
@@ -180,13 +181,14 @@ class ScheduledRequestsTest {
 
   @Test
   void retriesAfterUnknownOutcome() {
-    ScheduledRequests leader = startLeader();
+    JobRunner leader = startLeader();
     long number = schedule("x", start + HOUR);
     elapsedMillis = HOUR;
     store.stall();
     tickUntil(leader, () -> store.stalledCount() > 0);
     store.failStalled(UnavailableException.Outcome.UNKNOWN);
-    elapsedMillis += ScheduledRequests.RETRY_MILLIS;
+    threads.awaitEnd();
+    elapsedMillis += ScheduledRequest.RETRY_MILLIS;
     tickUntil(leader, () -> store.stalledCount() > 0);
     store.resume(); // Both attempts reach the log.
     tickUntil(leader, () -> find(number).state().equals("published"));
@@ -196,7 +198,7 @@ class ScheduledRequestsTest {
   @Test
   void aMissedScheduleIsListedUntilItsRequestIsWithdrawn() {
     var scans = new ProblemScans(store);
-    ScheduledRequests leader = startLeader();
+    JobRunner leader = startLeader();
     long number = schedule("x", start + HOUR);
     schedule("y", start + 2 * HOUR);
     configs.put("n", "x", "text/plain", Bytes.utf8("other"), ANN, NONE).join();

@@ -32,6 +32,7 @@ import dev.muster.format.selector.Selector;
 import dev.muster.store.core.Command;
 import dev.muster.store.core.Node;
 import dev.muster.store.core.Path;
+import dev.muster.store.leader.JobRunner;
 import dev.muster.store.leader.LeaderTerm;
 import java.util.ArrayList;
 import java.util.List;
@@ -226,7 +227,7 @@ class SecretPastTest extends ChangeRequestFixture {
 
   @Test
   void theLeaderEncryptsWhatItFindsAndWhatComesLater() {
-    var task = new EncryptionTask(encryptor, Runnable::run);
+    var task = new JobRunner(store, Runnable::run, leader -> new EncryptionTask(leader, encryptor));
     put(configs, "first", PASSWORD).join();
     makeSecret("first");
 

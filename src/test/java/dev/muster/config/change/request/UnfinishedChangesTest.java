@@ -20,6 +20,7 @@ import dev.muster.store.core.Node;
 import dev.muster.store.core.NodeLifetime;
 import dev.muster.store.core.Path;
 import dev.muster.store.core.Reply;
+import dev.muster.store.leader.JobRunner;
 import dev.muster.store.leader.LeaderTerm;
 import java.util.ArrayList;
 import java.util.List;
@@ -77,7 +78,7 @@ class UnfinishedChangesTest extends PipelineFixture {
             List.of(
                 new Change.Ensure(LeaderTerm.PATH.parent(), NodeLifetime.persistent()),
                 new Change.Put(LeaderTerm.PATH, Bytes.EMPTY, TreePMap.empty())));
-    var reaper = new UnfinishedChangeReaper(store);
+    var reaper = new JobRunner(store, Runnable::run, UnfinishedChangeReaper::new);
     reaper.begin(new LeaderTerm(((Reply.Done) store.submit(claim).join()).revision()));
     reaper.tick(0);
     return records();

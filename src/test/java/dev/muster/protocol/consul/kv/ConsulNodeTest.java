@@ -30,6 +30,7 @@ import dev.muster.store.core.Reply;
 import dev.muster.store.core.Stat;
 import dev.muster.store.core.State;
 import dev.muster.store.core.Tree;
+import dev.muster.store.leader.JobRunner;
 import dev.muster.store.leader.LeaderTerm;
 import dev.muster.store.replicated.ForwardingStore;
 import dev.muster.store.replicated.ReplicatedStore;
@@ -187,7 +188,7 @@ class ConsulNodeTest {
   }
 
   private void runLeaderTaskUntil(String description, BooleanSupplier condition) {
-    var leader = new NodeCheckPropagation(store);
+    var leader = new JobRunner(store, Runnable::run, NodeCheckPropagation::new);
     var termMillis = new AtomicLong(Duration.ofMinutes(1).toMillis());
     var elected =
         (Reply.Done)

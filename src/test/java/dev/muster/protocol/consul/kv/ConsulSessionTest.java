@@ -16,6 +16,7 @@ import dev.muster.store.core.Command;
 import dev.muster.store.core.Node;
 import dev.muster.store.core.Path;
 import dev.muster.store.core.Reply;
+import dev.muster.store.leader.JobRunner;
 import dev.muster.store.leader.LeaderTerm;
 import dev.muster.store.leader.MemoryHeartbeats;
 import dev.muster.store.replicated.ReplicatedStore;
@@ -41,12 +42,12 @@ class ConsulSessionTest {
   @Inject MemoryHeartbeats heartbeats;
 
   private ConsulApi api;
-  private SessionReaper reaper;
+  private JobRunner reaper;
 
   @BeforeEach
   void createNamespace() {
     api = ConsulApi.inNewNamespace();
-    reaper = new SessionReaper(store);
+    reaper = new JobRunner(store, Runnable::run, SessionReaper::new);
     reaper.begin(new LeaderTerm(submit(Change.Create.persistent(LeaderTerm.PATH, Bytes.EMPTY))));
   }
 
@@ -199,13 +200,11 @@ class ConsulSessionTest {
   /** Returns the events that the leader would write to its audit log. */
   private List<AuditEntry> auditEvents() {
     List<AuditEntry> events = new CopyOnWriteArrayList<>();
-    AuditOutbox outbox =
-        new AuditOutbox(
-            store,
-            batch -> {
+    JobRunner outbox =
+        new JobRunner(store, Runnable::run, leadership -> new AuditOutbox(leadership, batch -> {
               events.addAll(batch);
               return CompletableFuture.completedFuture(null);
-            });
+            }));
     outbox.begin(
         new LeaderTerm(store.local().tree().find(LeaderTerm.PATH).stat().createdRevision()));
     Await.until(

@@ -8,6 +8,7 @@ import dev.muster.bridge.engine.BridgeWriter;
 import dev.muster.bridge.engine.ConfigSettings;
 import dev.muster.bridge.engine.KubernetesSettings;
 import dev.muster.cluster.Await;
+import dev.muster.concurrent.Threads;
 import dev.muster.config.namespace.Namespaces;
 import dev.muster.config.secret.Credentials;
 import dev.muster.config.secret.Secrets;
@@ -19,6 +20,7 @@ import dev.muster.store.core.Change;
 import dev.muster.store.core.Command;
 import dev.muster.store.core.NodeLifetime;
 import dev.muster.store.core.Reply;
+import dev.muster.store.leader.JobRunner;
 import dev.muster.store.leader.LeaderTerm;
 import dev.muster.store.replicated.LocalStore;
 import dev.muster.store.replicated.peer.MemoryPeers;
@@ -33,7 +35,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.Test;
 
-class FollowSchedulerTest {
+class FollowJobTest {
   /** Less than a request's timeout, which would free a slot. */
   private static final Duration WITHIN = Duration.ofSeconds(9);
 
@@ -60,13 +62,9 @@ class FollowSchedulerTest {
               return "not JSON";
             })) {
       var leader =
-          new FollowScheduler(
-              store,
-              secrets,
-              (state, bridge) ->
+          FollowJob.runner(store, secrets, (state, bridge) ->
                   new ConsulKeys(
-                      RemoteServer.consul(server.http, bridge.settings().url(), ""), "", List.of()),
-              new RegionLag(store, new MemoryPeers("local")));
+                      RemoteServer.consul(server.http, bridge.settings().url(), ""), "", List.of()), new RegionLag(store, new MemoryPeers("local")), Threads.perTask("follow"));
       leader.begin(elect());
       for (int i = 0; i < 16; i++) {
         follow("bad" + i, server.url());
@@ -90,7 +88,7 @@ class FollowSchedulerTest {
     return status != null && status.error() != null;
   }
 
-  private void tickUntil(FollowScheduler leader, String what, BooleanSupplier condition) {
+  private void tickUntil(JobRunner leader, String what, BooleanSupplier condition) {
     Await.until(
         WITHIN,
         () -> what,

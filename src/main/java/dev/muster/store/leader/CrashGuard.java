@@ -16,17 +16,15 @@ import java.util.concurrent.TimeUnit;
 import org.jboss.logging.Logger;
 
 /**
- * Backs off a leader's repeated job, such as the sync of a Git source, for one term. Runs must not
- * overlap.
+ * Keeps a {@link Job} from ending one leader after the other.
  *
- * <p>A job that throws repeatedly pauses for longer each time. A job could also end the process,
- * for example by exhausting the heap, and would then do the same to the next leader. So the job's
- * first run in each term, and each run that announces new input, is counted in the tree until it
+ * <p>A job could end the process, for example by exhausting the heap. So the job's first run in
+ * each term, and each run that announces new input, is counted in the tree until it
  * ends. A leader that finds such a count waits before it starts the job, twice as long for each
  * leader that did not survive. That leaves those nodes time to restart, and an operator time to
  * change or delete the job.
  */
-public final class JobSupervisor {
+final class CrashGuard {
   static final Path UNFINISHED = Path.of("/muster/unfinished-jobs");
   static final long CRASH_PAUSE_MILLIS = 15_000;
   static final long CRASH_PAUSE_MILLIS_MAX = TimeUnit.HOURS.toMillis(1);
@@ -35,15 +33,14 @@ public final class JobSupervisor {
   private static final NodeLifetime COUNT_LIFETIME =
       new NodeLifetime.Ttl(TimeUnit.DAYS.toMillis(1));
 
-  private static final Logger LOG = Logger.getLogger(JobSupervisor.class);
+  private static final Logger LOG = Logger.getLogger(CrashGuard.class);
 
   private final ReplicatedStore store;
   private final LeaderTerm term;
   private final String description;
   private final Path path;
-  private final Backoff backoff = new Backoff();
-  private volatile boolean hasSurvived;
-  private volatile long pausedSinceMillis = -1;
+  private boolean hasSurvived;
+  private long pausedSinceMillis = -1;
   private boolean hasWarned;
 
   /** Whether the current run is counted. Only runs use this and the two sets. */
@@ -53,11 +50,11 @@ public final class JobSupervisor {
   private Set<String> survivedInputs = Set.of();
 
   /**
-   * Creates the supervisor of one revision of a job's settings, so new settings run at once.
+   * Creates the guard of one revision of a job's settings, so new settings run at once.
    *
    * @param description identifies the job, in the log and across leaders
    */
-  public JobSupervisor(ReplicatedStore store, LeaderTerm term, String description, long revision) {
+  CrashGuard(ReplicatedStore store, LeaderTerm term, String description, long revision) {
     this.store = store;
     this.term = term;
     this.description = description;
@@ -65,11 +62,14 @@ public final class JobSupervisor {
   }
 
   /** Returns whether the job must not start yet. Call it in each tick in which no run is active. */
-  public boolean isPaused(long termMillis) {
+  boolean isPaused(long termMillis) {
+    if (hasSurvived) {
+      return false;
+    }
     if (pausedSinceMillis < 0) {
       pausedSinceMillis = termMillis;
     }
-    int crashes = hasSurvived ? 0 : unfinishedRuns();
+    int crashes = unfinishedRuns();
     long crashPauseMillis =
         ExponentialBackoff.pauseMillis(crashes, CRASH_PAUSE_MILLIS, CRASH_PAUSE_MILLIS_MAX);
     if (crashes > 0 && !hasWarned) {
@@ -78,25 +78,18 @@ public final class JobSupervisor {
           "%d leaders in a row stopped during %s. It starts again in %d s, or when its settings change.",
           crashes, description, crashPauseMillis / 1_000);
     }
-    return termMillis - pausedSinceMillis < Math.max(crashPauseMillis, backoff.pauseMillis());
+    return termMillis - pausedSinceMillis < crashPauseMillis;
   }
 
   /** Runs the job on the calling thread, and rethrows its failure. Blocks. */
-  public void run(Runnable job) {
+  void run(Runnable job) {
     if (!hasSurvived) {
       count().join();
       isCounted = true;
     }
-    boolean hasSucceeded = false;
     try {
       job.run();
-      hasSucceeded = true;
-    } catch (RuntimeException failure) {
-      hasSucceeded = GuardedStore.isInterruption(failure); // The job is not at fault.
-      throw failure;
     } finally {
-      backoff.record(hasSucceeded);
-      pausedSinceMillis = -1;
       hasSurvived = true;
       if (!inputs.isEmpty()) {
         survivedInputs = inputs;
@@ -114,7 +107,7 @@ public final class JobSupervisor {
    * Counts the current run before it works on an input, such as a commit, unless this leader has
    * just survived that input. Only the job calls this. Blocks.
    */
-  public void announce(String input) {
+  void announce(String input) {
     inputs.add(input);
     if (!isCounted && !survivedInputs.contains(input)) {
       isCounted = true;
