@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Repeated work of the leader, written as blocking code. A job says when it {@linkplain #isDue is
- * due}, and a {@link JobRunner} then {@linkplain #run runs} it on another thread.
+ * due}, and then {@linkplain #run runs} on a thread of its {@link JobRunner}.
  *
  * <p>A job belongs to one term. Its runs never overlap, and it is not asked whether it is due while
  * it runs, so its fields need no lock. A job that keeps throwing pauses for longer each time.
@@ -129,15 +129,11 @@ public abstract class Job implements Schedule {
           LOG.debugf(failure, "A write failed in %s", description);
           return null;
         }));
-    awaitWrites(WRITES_IN_FLIGHT_MAX - 1);
+    if (writes.size() == WRITES_IN_FLIGHT_MAX) {
+      writes.remove().join();
+    }
     if (isCancelled) {
       throw new GuardedStore.ObsoleteSyncException();
-    }
-  }
-
-  private void awaitWrites(int remaining) {
-    while (writes.size() > remaining) {
-      writes.remove().join();
     }
   }
 
@@ -193,12 +189,14 @@ public abstract class Job implements Schedule {
     } finally {
       hasFailed = hasThrown;
       backoff.record(!hasThrown || isInterrupted);
-      awaitWrites(0);
-      finish(slot);
+      var _ =
+          CompletableFuture.allOf(writes.toArray(CompletableFuture[]::new))
+              .thenRun(() -> finish(slot));
     }
   }
 
   private void finish(Slot slot) {
+    writes.clear();
     endRevision = leader.store().local().revision();
     leader.slots.release(slot);
     isRunning = false;

@@ -213,13 +213,11 @@ class JobRunnerTest {
   @Test
   void aRunEndsOnlyAfterItsWrites() {
     work = JobRunnerTest::write;
-    var threads = new SteppedThreads();
-    JobRunner runner = lead(threads, "a");
+    JobRunner runner = lead(Runnable::run, "a");
     store.delayCommands();
     runner.tick(0);
     assertTrue(created.getFirst().isRunning());
     store.deliverDelayed();
-    threads.settle();
     assertFalse(created.getFirst().isRunning());
   }
 }
