@@ -3,11 +3,11 @@ package dev.muster.bridge;
 import dev.muster.bridge.consul.ConsulKeys;
 import dev.muster.bridge.consul.ConsulRemote;
 import dev.muster.bridge.engine.Bridge;
-import dev.muster.bridge.engine.BridgeScheduler;
+import dev.muster.bridge.engine.BridgeJobs;
 import dev.muster.bridge.engine.BridgeSettings;
 import dev.muster.bridge.engine.RemoteRegistry;
 import dev.muster.bridge.eureka.EurekaRemote;
-import dev.muster.bridge.follow.FollowScheduler;
+import dev.muster.bridge.follow.FollowJob;
 import dev.muster.bridge.follow.RemoteKeys;
 import dev.muster.bridge.kubernetes.KubernetesClients;
 import dev.muster.bridge.muster.MusterKeys;
@@ -23,7 +23,7 @@ import java.util.List;
 
 /** Decrypts a bridge's credential and creates the clients for its type, without connecting. */
 @Singleton
-public class BridgeConnector implements BridgeScheduler.Connector, FollowScheduler.Connector {
+public class BridgeConnector implements BridgeJobs.Connector, FollowJob.Connector {
   private final Credentials credentials;
   private final OutboundHttp http;
   private final KubernetesClients kubernetes;
