@@ -84,7 +84,8 @@ public final class AuditOutbox extends Job {
   @Override
   protected boolean isDue(State state) {
     return !state.tree().children(PATH).isEmpty()
-        && millisSinceEnd() >= ExponentialBackoff.pauseMillis(failures, RETRY_MILLIS, RETRY_MILLIS_MAX);
+        && millisSinceEnd()
+            >= ExponentialBackoff.pauseMillis(failures, RETRY_MILLIS, RETRY_MILLIS_MAX);
   }
 
   @Override

@@ -166,13 +166,13 @@ class StoreProducer {
       this.rollbacks = new AutomaticRollback(taskStore, secrets);
       Executor worker = task -> Infrastructure.getDefaultWorkerPool().execute(task);
       MetricSource metrics =
-          new PrometheusMetrics(
-              store, new Credentials(secrets), prometheus, worker);
+          new PrometheusMetrics(store, new Credentials(secrets), prometheus, worker);
       var contacts = new Contacts(clock::monotonicMillis);
 
       var encryptor = new Encryptor(taskStore, masterKeys, plainTexts);
       var upgrade = new Upgrade(raft, secrets, worker);
-      // Jobs that parse or scan much get platform threads, because virtual ones are not time-sliced.
+      // Jobs that parse or scan much get platform threads, because virtual ones are not
+      // time-sliced.
       this.leaderTasks =
           new LeaderTasks(
               raft,
@@ -187,11 +187,12 @@ class StoreProducer {
                   job(leader -> new EnsembleConfig(leader, () -> store.status().members())),
                   job(leader -> new CriticalReaper(leader, clock)),
                   job(OverrideReaper::new),
-                  job(leader -> new NodeReaper(
-                      leader,
-                      path -> path.isAtOrUnder(InstanceKey.SERVICES),
-                      zookeeper.containerGrace().toMillis(),
-                      clock)),
+                  job(leader ->
+                      new NodeReaper(
+                          leader,
+                          path -> path.isAtOrUnder(InstanceKey.SERVICES),
+                          zookeeper.containerGrace().toMillis(),
+                          clock)),
                   job(leader -> new HistoryReaper(leader, clock)),
                   job(UnfinishedChangeReaper::new),
                   new RolloutProgress(
@@ -213,15 +214,29 @@ class StoreProducer {
                       new Signals(metrics, requests, clock),
                       contacts,
                       worker),
-                  job(worker, leader -> new ProcessReaper(
-                      leader,
-                      new RegisteredInstances(),
-                      () -> Presence.collect(store, raft.peers()).thenApply(contacts::add),
-                      expiry::silenceClockMillis)),
+                  job(
+                      worker,
+                      leader ->
+                          new ProcessReaper(
+                              leader,
+                              new RegisteredInstances(),
+                              () -> Presence.collect(store, raft.peers()).thenApply(contacts::add),
+                              expiry::silenceClockMillis)),
                   job(worker, leader -> new RejectionMonitor(leader, new RegisteredInstances())),
-                  SourceJob.runner(taskStore, secrets, git, clock::millis, Threads.perTask("muster-git-sync")),
-                  BridgeJobs.runner(taskStore, bridgeConnector, instanceLimits, clock, Threads.cachedPool("muster-bridge")),
-                  FollowJob.runner(taskStore, secrets, bridgeConnector, regionLag, Threads.cachedPool("muster-bridge-config")),
+                  SourceJob.runner(
+                      taskStore, secrets, git, clock::millis, Threads.perTask("muster-git-sync")),
+                  BridgeJobs.runner(
+                      taskStore,
+                      bridgeConnector,
+                      instanceLimits,
+                      clock,
+                      Threads.cachedPool("muster-bridge")),
+                  FollowJob.runner(
+                      taskStore,
+                      secrets,
+                      bridgeConnector,
+                      regionLag,
+                      Threads.cachedPool("muster-bridge-config")),
                   job(worker, leader -> new MasterKeyRotation(leader, masterKeys)),
                   job(worker, leader -> new EncryptionTask(leader, encryptor)),
                   job(leader -> ScheduledRequest.all(leader, secrets, clock)),
@@ -229,12 +244,14 @@ class StoreProducer {
                   job(leader -> new HistoryRecorder(leader, clock, leaseMonitor::hasExpired)),
                   webhooks.runner(JOB_THREADS),
                   // Must come after the tasks that add audit events.
-                  job(leader -> new AuditOutbox(
-                      leader,
-                      entries ->
-                          auditLog
-                              .get()
-                              .recordDurably(entries.stream().map(this::withItems).toList())))));
+                  job(leader ->
+                      new AuditOutbox(
+                          leader,
+                          entries ->
+                              auditLog
+                                  .get()
+                                  .recordDurably(
+                                      entries.stream().map(this::withItems).toList())))));
       heartbeats.start();
       leaderTasks.start();
       lagExchange.repeat(RegionLag.EXCHANGE_INTERVAL, regionLag::exchange);

@@ -155,23 +155,21 @@ public final class SourceJob extends Job {
     return status;
   }
 
-    /**
-     * Returns true once after a review, canary or rollback has moved one of the source's changes.
-     */
-    private boolean hasBacklogChanged(State state, Source source) {
-      List<Long> revisions =
-          List.of(
-              state.tree().subtreeRevision(ChangeRequest.path(namespace)),
-              state.tree().subtreeRevision(ChangeRecord.path(namespace)),
-              Rollouts.lastChanged(state, namespace));
-      boolean changed = !revisions.equals(progressRevisions);
-      progressRevisions = revisions;
-      if (!changed) {
-        return false;
-      }
-      Backlog backlog = SourceProgress.of(state, source).backlog();
-      return backlog.needsSync() || !backlog.equals(source.backlog(state));
+  /** Returns true once after a review, canary or rollback has moved one of the source's changes. */
+  private boolean hasBacklogChanged(State state, Source source) {
+    List<Long> revisions =
+        List.of(
+            state.tree().subtreeRevision(ChangeRequest.path(namespace)),
+            state.tree().subtreeRevision(ChangeRecord.path(namespace)),
+            Rollouts.lastChanged(state, namespace));
+    boolean changed = !revisions.equals(progressRevisions);
+    progressRevisions = revisions;
+    if (!changed) {
+      return false;
     }
+    Backlog backlog = SourceProgress.of(state, source).backlog();
+    return backlog.needsSync() || !backlog.equals(source.backlog(state));
+  }
 
   /** Returns a value that changes when a commit that was held up is worth another attempt. */
   private List<Object> obstacles(State state) {

@@ -27,8 +27,8 @@ import org.jspecify.annotations.Nullable;
 import org.pcollections.TreePMap;
 
 /**
- * Reports when a service loses its last serving instance, and when it recovers.
- * It scans only the namespaces with a webhook for these events.
+ * Reports when a service loses its last serving instance, and when it recovers. It scans only the
+ * namespaces with a webhook for these events.
  *
  * <p>The last reported status is a marker at {@code /muster/service-status/{namespace}/{service}},
  * written with the event, so that a new leader neither repeats nor misses a change.

@@ -32,7 +32,8 @@ class AuditOutboxTest {
   }
 
   private JobRunner leader() {
-    JobRunner leader = new JobRunner(store, threads, leadership -> new AuditOutbox(leadership, this::write));
+    JobRunner leader =
+        new JobRunner(store, threads, leadership -> new AuditOutbox(leadership, this::write));
     Command claim =
         new Command.Transact(
             List.of(),

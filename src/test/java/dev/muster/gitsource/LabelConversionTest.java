@@ -171,7 +171,11 @@ class LabelConversionTest extends LabelFixture {
           }
         };
     var owners = Map.of(namespace("next"), NS, namespace("v1"), NS);
-    var upkeep = new JobRunner(recording, Runnable::run, leadership -> new LabelUpkeep(leadership, secrets, () -> owners));
+    var upkeep =
+        new JobRunner(
+            recording,
+            Runnable::run,
+            leadership -> new LabelUpkeep(leadership, secrets, () -> owners));
     upkeep.begin(claimTerm());
     upkeep.tick(0);
     return states;

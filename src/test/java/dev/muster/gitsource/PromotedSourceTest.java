@@ -209,7 +209,8 @@ class PromotedSourceTest extends CanaryFixture {
   private JobRunner westLeader() {
     var git = new GitClient(vertx, LOOPBACK);
     var scheduler =
-        SourceJob.runner(west.store, west.secrets, () -> git, System::currentTimeMillis, Runnable::run);
+        SourceJob.runner(
+            west.store, west.secrets, () -> git, System::currentTimeMillis, Runnable::run);
     var claim = new Change.Put(LeaderTerm.PATH, Bytes.EMPTY, Change.attributes(Map.of()));
     var done =
         (Reply.Done) west.store.submit(new Command.Transact(List.of(), List.of(claim))).join();

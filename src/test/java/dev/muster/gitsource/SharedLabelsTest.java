@@ -184,7 +184,11 @@ class SharedLabelsTest extends LabelFixture {
     followWith(ALL);
     tick();
 
-    var rotation = new JobRunner(store, Runnable::run, leadership -> new MasterKeyRotation(leadership, TestMasterKeys.of("b", "a")));
+    var rotation =
+        new JobRunner(
+            store,
+            Runnable::run,
+            leadership -> new MasterKeyRotation(leadership, TestMasterKeys.of("b", "a")));
     long before = store.local().tree().subtreeRevision(DataKeys.ALL);
     rotation.begin(claimTerm());
     rotation.tick(0);

@@ -119,7 +119,11 @@ class SourceWriterTest extends SourceFixture {
       tick();
       assertNull(content("a.txt"));
 
-      var rotation = new JobRunner(store, Runnable::run, leadership -> new MasterKeyRotation(leadership, TestMasterKeys.of("b", "a")));
+      var rotation =
+          new JobRunner(
+              store,
+              Runnable::run,
+              leadership -> new MasterKeyRotation(leadership, TestMasterKeys.of("b", "a")));
       rotation.begin(claimTerm());
       var rewrapped = store.changes(Scope.SUBTREE, Path.ROOT, store.local().revision());
       rotation.tick(0);

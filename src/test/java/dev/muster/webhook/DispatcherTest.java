@@ -44,12 +44,12 @@ class DispatcherTest {
   private final Deque<Request> inFlight = new ArrayDeque<>();
   private final SteppedThreads threads = new SteppedThreads();
   private final Dispatcher webhooks =
-        new Dispatcher(
-            fixture.store,
-            (state, webhook, delivery) -> {
-              inFlight.add(new Request(webhook, delivery, new CompletableFuture<>()));
-              return inFlight.getLast().result;
-            });
+      new Dispatcher(
+          fixture.store,
+          (state, webhook, delivery) -> {
+            inFlight.add(new Request(webhook, delivery, new CompletableFuture<>()));
+            return inFlight.getLast().result;
+          });
   private final JobRunner dispatcher = newLeader();
 
   private final WebhookWriter writer =

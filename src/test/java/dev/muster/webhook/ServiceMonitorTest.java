@@ -31,7 +31,12 @@ class ServiceMonitorTest {
   }
 
   private void changeLeader() {
-    monitor = fixture.lead(new JobRunner(fixture.store, Runnable::run, leadership -> new ServiceMonitor(leadership, () -> fixture.nowMillis)));
+    monitor =
+        fixture.lead(
+            new JobRunner(
+                fixture.store,
+                Runnable::run,
+                leadership -> new ServiceMonitor(leadership, () -> fixture.nowMillis)));
   }
 
   private void set(String id, Health health) {

@@ -23,8 +23,8 @@ import java.util.Set;
 import java.util.concurrent.Executor;
 
 /**
- * Repeats the passes of all bridges. Each pass runs on a thread of its own, so
- * a slow registry delays neither other bridges nor the registry that replaces it.
+ * Repeats the passes of all bridges. Each pass runs on a thread of its own, so a slow registry
+ * delays neither other bridges nor the registry that replaces it.
  */
 public final class BridgeJobs implements Schedule {
   /** The pause between the end of one pass and the start of the next, unless work is left. */
@@ -205,7 +205,8 @@ public final class BridgeJobs implements Schedule {
       if (hasCaughtUp) {
         for (Retired retired : bridge.retired()) {
           cleanups
-              .computeIfAbsent(retired.target().generation(), _ -> new Cleanup(this, bridge, retired))
+              .computeIfAbsent(
+                  retired.target().generation(), _ -> new Cleanup(this, bridge, retired))
               .tick(state, retired);
         }
       }

@@ -59,7 +59,8 @@ final class RegionMonitor extends WriteJob {
   /**
    * Creates the job.
    *
-   * @param imports returns the contact of this cluster's own bridges, as far as this leader knows it
+   * @param imports returns the contact of this cluster's own bridges, as far as this leader knows
+   *     it
    */
   RegionMonitor(Leadership leader, ClusterClock clock, Supplier<Map<Link, Contact>> imports) {
     super(leader, "the marking of unreachable copies");

@@ -79,7 +79,11 @@ public final class FollowJob extends Job {
    * the records that no bridge uses any more.
    */
   public static JobRunner runner(
-      ReplicatedStore store, Secrets secrets, Connector connector, RegionLag lag, Executor threads) {
+      ReplicatedStore store,
+      Secrets secrets,
+      Connector connector,
+      RegionLag lag,
+      Executor threads) {
     return new JobRunner(
         store,
         threads,
@@ -117,19 +121,19 @@ public final class FollowJob extends Job {
     follower.poll();
   }
 
-    /**
-     * Returns the revision that last called for a poll. A region's follower also polls after a
-     * change on its own side, so that a rollback does not leave it {@code synced} for an interval.
-     */
-    private long trigger(State state) {
-      long requested = FollowRecord.find(state, target.recordId()).trigger();
-      if (target.region() == null) {
-        return requested;
-      }
-      Node items = state.tree().find(NamespaceNodes.configs(target.namespace()));
-      long edited = items == null ? 0 : items.stat().subtreeRevision();
-      return Math.max(requested, Math.max(edited, Rollouts.lastChanged(state, target.namespace())));
+  /**
+   * Returns the revision that last called for a poll. A region's follower also polls after a change
+   * on its own side, so that a rollback does not leave it {@code synced} for an interval.
+   */
+  private long trigger(State state) {
+    long requested = FollowRecord.find(state, target.recordId()).trigger();
+    if (target.region() == null) {
+      return requested;
     }
+    Node items = state.tree().find(NamespaceNodes.configs(target.namespace()));
+    long edited = items == null ? 0 : items.stat().subtreeRevision();
+    return Math.max(requested, Math.max(edited, Rollouts.lastChanged(state, target.namespace())));
+  }
 
   /** Runs the upkeep of one namespace. It takes no slot, so that no dead region delays it. */
   private static final class Upkeep extends Job {

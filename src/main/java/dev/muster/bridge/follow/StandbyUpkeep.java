@@ -39,10 +39,7 @@ final class StandbyUpkeep {
   private List<Long> comparedRevisions = List.of();
 
   StandbyUpkeep(
-      ReplicatedStore store,
-      Secrets secrets,
-      FollowJob.Connector connector,
-      String namespace) {
+      ReplicatedStore store, Secrets secrets, FollowJob.Connector connector, String namespace) {
     this.store = store;
     this.secrets = secrets;
     this.connector = connector;

@@ -3,9 +3,9 @@
  * its keys becomes an item. Changes flow only towards Muster, and never overwrite an edit made
  * there.
  *
- * <p>On the leader, {@code FollowJob} polls with one {@code Follower} per bridge. If either
- * side has changed, the follower runs a <em>sync</em>: it reads all keys, lets {@code FollowPlan}
- * select the changes, and publishes or proposes them. {@code FollowRecord} is its stored state.
+ * <p>On the leader, {@code FollowJob} polls with one {@code Follower} per bridge. If either side
+ * has changed, the follower runs a <em>sync</em>: it reads all keys, lets {@code FollowPlan} select
+ * the changes, and publishes or proposes them. {@code FollowRecord} is its stored state.
  */
 @NullMarked
 package dev.muster.bridge.follow;

@@ -19,8 +19,8 @@ import java.util.function.Supplier;
 import java.util.regex.Pattern;
 
 /**
- * Lists the cluster's members in {@code /zookeeper/config}. The list is stored,
- * so its stat and watches work like any znode's.
+ * Lists the cluster's members in {@code /zookeeper/config}. The list is stored, so its stat and
+ * watches work like any znode's.
  *
  * <p>The lines omit the optional client address. Curator would replace its connect string with
  * those addresses, and a node cannot know whether a client reaches it through TLS or a proxy.
@@ -57,8 +57,8 @@ public final class EnsembleConfig extends Job {
     String text =
         servers.isEmpty() ? "" : servers + "version=" + Long.toHexString(state.revision());
     submit(
-            List.of(new Guard.Modified(ZnodePaths.CONFIG, node.stat().modifiedRevision())),
-            List.of(new Change.SetData(ZnodePaths.CONFIG, Bytes.utf8(text))));
+        List.of(new Guard.Modified(ZnodePaths.CONFIG, node.stat().modifiedRevision())),
+        List.of(new Change.SetData(ZnodePaths.CONFIG, Bytes.utf8(text))));
   }
 
   /** Members keep their stored server ids, and new ones get the next numbers. */

@@ -20,8 +20,8 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Applies {@link Retention} to idle and deleted items. It scans all histories
- * once a minute, spread over ticks.
+ * Applies {@link Retention} to idle and deleted items. It scans all histories once a minute, spread
+ * over ticks.
  */
 public final class HistoryReaper extends Job {
   static final long PASS_INTERVAL_MILLIS = 60_000;

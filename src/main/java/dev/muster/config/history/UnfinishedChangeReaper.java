@@ -9,8 +9,8 @@ import dev.muster.store.leader.Leadership;
 import java.util.List;
 
 /**
- * Forgets an {@link UnfinishedChange} once it has been repeated or rolled back,
- * or its namespace has been deleted. The histories that show this do not last forever.
+ * Forgets an {@link UnfinishedChange} once it has been repeated or rolled back, or its namespace
+ * has been deleted. The histories that show this do not last forever.
  */
 public final class UnfinishedChangeReaper extends Job {
   private static final long PASS_INTERVAL_MILLIS = 10_000;

@@ -16,8 +16,8 @@ import org.jboss.logging.Logger;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Rewraps all data keys with the current master key, so
- * that older master keys can be retired. Secrets are not re-encrypted and stay readable throughout.
+ * Rewraps all data keys with the current master key, so that older master keys can be retired.
+ * Secrets are not re-encrypted and stay readable throughout.
  */
 public final class MasterKeyRotation extends Job {
   private static final Logger LOG = Logger.getLogger("muster");
@@ -50,40 +50,40 @@ public final class MasterKeyRotation extends Job {
 
   @Override
   protected void run(State state) {
-      List<ListedKey> listed = masterKeys.keys();
-      if (listed.isEmpty()) {
-        logStatus(
-            "this node has no master key, so it cannot read the existing secrets or store new"
-                + " ones");
-        return;
+    List<ListedKey> listed = masterKeys.keys();
+    if (listed.isEmpty()) {
+      logStatus(
+          "this node has no master key, so it cannot read the existing secrets or store new"
+              + " ones");
+      return;
+    }
+    ListedKey master = listed.get(0);
+    List<HeldKey> remaining = new ArrayList<>(holders.find(state, listed));
+    // A renamed key rewraps too, so that backups name it as the key file does.
+    remaining.removeIf(
+        key -> key.isHeldBy(master) && DataKeys.masterKeyId(key.node()).equals(master.id()));
+    if (remaining.isEmpty()) {
+      lastStatus = null;
+      return;
+    }
+    Collections.shuffle(remaining); // Keys that keep failing must not starve the others.
+    long startNanos = System.nanoTime();
+    boolean hasRewrapped = false;
+    Set<String> errors = new TreeSet<>();
+    for (HeldKey key : remaining.subList(0, Math.min(KEYS_PER_PASS_MAX, remaining.size()))) {
+      if (System.nanoTime() - startNanos > PASS_NANOS_MAX) {
+        break;
       }
-      ListedKey master = listed.get(0);
-      List<HeldKey> remaining = new ArrayList<>(holders.find(state, listed));
-      // A renamed key rewraps too, so that backups name it as the key file does.
-      remaining.removeIf(
-          key -> key.isHeldBy(master) && DataKeys.masterKeyId(key.node()).equals(master.id()));
-      if (remaining.isEmpty()) {
-        lastStatus = null;
-        return;
+      try {
+        rewrap(key, master.id());
+        hasRewrapped = true;
+      } catch (SecretException e) { // Continues with the other keys.
+        errors.add(e.getMessage());
       }
-      Collections.shuffle(remaining); // Keys that keep failing must not starve the others.
-      long startNanos = System.nanoTime();
-      boolean hasRewrapped = false;
-      Set<String> errors = new TreeSet<>();
-      for (HeldKey key : remaining.subList(0, Math.min(KEYS_PER_PASS_MAX, remaining.size()))) {
-        if (System.nanoTime() - startNanos > PASS_NANOS_MAX) {
-          break;
-        }
-        try {
-          rewrap(key, master.id());
-          hasRewrapped = true;
-        } catch (SecretException e) { // Continues with the other keys.
-          errors.add(e.getMessage());
-        }
-      }
-      if (!hasRewrapped) {
-        logStatus("cannot rewrap data keys: " + String.join(" ", errors));
-      }
+    }
+    if (!hasRewrapped) {
+      logStatus("cannot rewrap data keys: " + String.join(" ", errors));
+    }
   }
 
   private void rewrap(HeldKey key, String master) {

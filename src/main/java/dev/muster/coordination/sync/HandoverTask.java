@@ -20,9 +20,8 @@ import java.util.concurrent.CompletableFuture;
 import org.jboss.logging.Logger;
 
 /**
- * Grants the permits of expired holders to the next waiters, after the lock
- * delay if there is one. It scans all synchronizers at the start of a term, and then watches for
- * changes.
+ * Grants the permits of expired holders to the next waiters, after the lock delay if there is one.
+ * It scans all synchronizers at the start of a term, and then watches for changes.
  */
 public final class HandoverTask extends Job {
   /** Lock delays ended per command, to keep the command within its size limit. */

@@ -18,10 +18,7 @@ import java.util.Objects;
 import java.util.function.LongUnaryOperator;
 import org.jboss.logging.Logger;
 
-/**
- * Removes instances that stay critical for longer than their {@link
- * AgentOptions} allow.
- */
+/** Removes instances that stay critical for longer than their {@link AgentOptions} allow. */
 public final class CriticalReaper extends Job {
   /** A new leader waits this long, so that checks can recover from an outage of the cluster. */
   public static final long INITIAL_DELAY_MILLIS = 60_000;
@@ -39,7 +36,8 @@ public final class CriticalReaper extends Job {
 
   @Override
   protected boolean isDue(State state) {
-    return leader.termMillis() >= INITIAL_DELAY_MILLIS && millisSinceStart() >= SCAN_INTERVAL_MILLIS;
+    return leader.termMillis() >= INITIAL_DELAY_MILLIS
+        && millisSinceStart() >= SCAN_INTERVAL_MILLIS;
   }
 
   @Override

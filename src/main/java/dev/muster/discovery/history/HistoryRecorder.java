@@ -32,9 +32,9 @@ import org.jspecify.annotations.Nullable;
 import org.pcollections.TreePMap;
 
 /**
- * Writes the services' histories, and decides when a service is degraded or
- * lost. It follows the tree's events and writes a batch a second, so a registration waits for
- * nothing. Each batch stores how far the job has read, and a new leader goes on from there.
+ * Writes the services' histories, and decides when a service is degraded or lost. It follows the
+ * tree's events and writes a batch a second, so a registration waits for nothing. Each batch stores
+ * how far the job has read, and a new leader goes on from there.
  */
 public final class HistoryRecorder extends Job {
   static final long BATCH_INTERVAL_MILLIS = 1_000;

@@ -19,10 +19,10 @@ import org.jboss.logging.Logger;
  * Keeps a {@link Job} from ending one leader after the other.
  *
  * <p>A job could end the process, for example by exhausting the heap. So the job's first run in
- * each term, and each run that announces new input, is counted in the tree until it
- * ends. A leader that finds such a count waits before it starts the job, twice as long for each
- * leader that did not survive. That leaves those nodes time to restart, and an operator time to
- * change or delete the job.
+ * each term, and each run that announces new input, is counted in the tree until it ends. A leader
+ * that finds such a count waits before it starts the job, twice as long for each leader that did
+ * not survive. That leaves those nodes time to restart, and an operator time to change or delete
+ * the job.
  */
 final class CrashGuard {
   static final Path UNFINISHED = Path.of("/muster/unfinished-jobs");

@@ -87,7 +87,8 @@ public abstract class Job implements Schedule {
   /** Reports that a run has thrown. */
   protected void onFailure(RuntimeException failure) {
     boolean isRoutine = GuardedStore.isInterruption(failure);
-    LOG.logf(isRoutine ? Logger.Level.DEBUG : Logger.Level.WARN, failure, "Failed: %s", description);
+    LOG.logf(
+        isRoutine ? Logger.Level.DEBUG : Logger.Level.WARN, failure, "Failed: %s", description);
   }
 
   /** Returns the time since the latest run began, which is very long before the first. */

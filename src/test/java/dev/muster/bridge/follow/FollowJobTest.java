@@ -62,9 +62,14 @@ class FollowJobTest {
               return "not JSON";
             })) {
       var leader =
-          FollowJob.runner(store, secrets, (state, bridge) ->
+          FollowJob.runner(
+              store,
+              secrets,
+              (state, bridge) ->
                   new ConsulKeys(
-                      RemoteServer.consul(server.http, bridge.settings().url(), ""), "", List.of()), new RegionLag(store, new MemoryPeers("local")), Threads.perTask("follow"));
+                      RemoteServer.consul(server.http, bridge.settings().url(), ""), "", List.of()),
+              new RegionLag(store, new MemoryPeers("local")),
+              Threads.perTask("follow"));
       leader.begin(elect());
       for (int i = 0; i < 16; i++) {
         follow("bad" + i, server.url());

@@ -250,7 +250,12 @@ class RegionGatesTest extends RegionFixture {
     var elected =
         (Reply.Done) standby.store.submit(new Command.Transact(List.of(), election)).join();
     var leader =
-        FollowJob.runner(standby.store, standby.secrets, (state, bridge) -> new Keys(primary, List.of()), standby.lag, Threads.perTask("follow"));
+        FollowJob.runner(
+            standby.store,
+            standby.secrets,
+            (state, bridge) -> new Keys(primary, List.of()),
+            standby.lag,
+            Threads.perTask("follow"));
     leader.begin(new LeaderTerm(elected.revision()));
     leader.tick(0);
     Await.until("the change arrives", () -> standby.contents("a").equals("2"));

@@ -47,7 +47,11 @@ class ServicesCommandTest extends CliFixture {
   @BeforeEach
   void startRecorder() {
     commit(new Change.Put(LeaderTerm.PATH, Bytes.EMPTY, TreePMap.empty()));
-    recorder = new JobRunner(store, Runnable::run, leadership -> new HistoryRecorder(leadership, store.clock(), session -> true));
+    recorder =
+        new JobRunner(
+            store,
+            Runnable::run,
+            leadership -> new HistoryRecorder(leadership, store.clock(), session -> true));
     recorder.begin(new LeaderTerm(store.local().revision()));
     record();
   }

@@ -67,7 +67,9 @@ class SourceCommandsTest extends CliFixture {
             new Change.Ensure(LeaderTerm.PATH.parent(), NodeLifetime.persistent()),
             new Change.Put(LeaderTerm.PATH, Bytes.EMPTY, Change.attributes(Map.of())));
     var claimed = (Reply.Done) store.submit(new Command.Transact(List.of(), claim)).join();
-    var scheduler = SourceJob.runner(store, secrets, () -> git, store.clock()::millis, Threads.perTask("git-sync"));
+    var scheduler =
+        SourceJob.runner(
+            store, secrets, () -> git, store.clock()::millis, Threads.perTask("git-sync"));
     scheduler.begin(new LeaderTerm(claimed.revision()));
     var unused =
         leader.scheduleWithFixedDelay(() -> scheduler.tick(0), 0, 20, TimeUnit.MILLISECONDS);

@@ -237,7 +237,11 @@ class BreakCheckTest {
     assertPasses(fixture.requests.schedule("n", 1, 1, ann).join());
     fixture.put("cart.yaml", "muster.include: shared/db.yaml");
 
-    var scheduler = new JobRunner(fixture.store, Runnable::run, leadership -> ScheduledRequest.all(leadership, fixture.secrets, fixture.store.clock()));
+    var scheduler =
+        new JobRunner(
+            fixture.store,
+            Runnable::run,
+            leadership -> ScheduledRequest.all(leadership, fixture.secrets, fixture.store.clock()));
     long term =
         fixture
                     .store

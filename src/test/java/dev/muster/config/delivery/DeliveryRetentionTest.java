@@ -203,7 +203,11 @@ class DeliveryRetentionTest extends DeliveryFixture {
                 new Change.Ensure(LeaderTerm.PATH.parent(), NodeLifetime.persistent()),
                 new Change.Put(LeaderTerm.PATH, Bytes.utf8("one"), TreePMap.empty())));
     Reply.Done claimed = (Reply.Done) store.submit(claim).join();
-    JobRunner reaper = new JobRunner(store, Runnable::run, leadership -> new NodeReaper(leadership, path -> false, 0, () -> clockMillis));
+    JobRunner reaper =
+        new JobRunner(
+            store,
+            Runnable::run,
+            leadership -> new NodeReaper(leadership, path -> false, 0, () -> clockMillis));
     reaper.begin(new LeaderTerm(claimed.revision()));
     reaper.tick(0);
   }

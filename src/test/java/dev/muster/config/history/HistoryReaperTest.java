@@ -33,7 +33,9 @@ class HistoryReaperTest {
   private final LocalStore store = new LocalStore(() -> clockMillis, Runnable::run);
   private final Namespaces namespaces = new Namespaces(store);
   private final DirectChanges configs = new DirectChanges(store);
-  private final JobRunner reaper = new JobRunner(store, Runnable::run, leadership -> new HistoryReaper(leadership, () -> clockMillis));
+  private final JobRunner reaper =
+      new JobRunner(
+          store, Runnable::run, leadership -> new HistoryReaper(leadership, () -> clockMillis));
 
   @BeforeEach
   void begin() {

@@ -42,7 +42,9 @@ class MasterKeyRotationTest {
                   List.of(
                       new Change.Ensure(LeaderTerm.PATH.parent(), NodeLifetime.persistent()),
                       new Change.Put(LeaderTerm.PATH, Bytes.utf8("n1"), TreePMap.empty()))));
-      JobRunner rotation = new JobRunner(store, Runnable::run, leadership -> new MasterKeyRotation(leadership, masterKeys));
+      JobRunner rotation =
+          new JobRunner(
+              store, Runnable::run, leadership -> new MasterKeyRotation(leadership, masterKeys));
       rotation.begin(new LeaderTerm(termRevision));
 
       file.set(newKey + "," + TestMasterKeys.text("old"));

@@ -105,7 +105,9 @@ class ClaimsRandomTest {
       this.random = random;
       this.nodes =
           List.of(fixture.claims, fixture.claimsOfAnotherNode(), fixture.claimsOfAnotherNode());
-      this.handover = new JobRunner(new CheckedStore(fixture.store, this::check), Runnable::run, HandoverTask::new);
+      this.handover =
+          new JobRunner(
+              new CheckedStore(fixture.store, this::check), Runnable::run, HandoverTask::new);
       track(fixture.claims.configure(KEYS.get(3), new SyncSettings(3, 0)));
       deliverReplies();
       track(fixture.claims.configure(KEYS.get(2), new SyncSettings(null, 1_000)));

@@ -70,12 +70,24 @@ abstract class HistoryFixture {
   final void electLeader() {
     var monitor = new LeaseMonitor(store, statusWriter, store.clock());
     expiry = new SessionExpiry(store, monitor);
-    recorder = new JobRunner(store, threads, leadership -> new HistoryRecorder(leadership, store.clock(), monitor::hasExpired));
+    recorder =
+        new JobRunner(
+            store,
+            threads,
+            leadership -> new HistoryRecorder(leadership, store.clock(), monitor::hasExpired));
     tasks =
         List.of(
             monitor,
             expiry,
-            new JobRunner(store, Runnable::run, leadership -> new NodeReaper(leadership, path -> path.isAtOrUnder(InstanceKey.SERVICES), 60_000, store.clock())),
+            new JobRunner(
+                store,
+                Runnable::run,
+                leadership ->
+                    new NodeReaper(
+                        leadership,
+                        path -> path.isAtOrUnder(InstanceKey.SERVICES),
+                        60_000,
+                        store.clock())),
             recorder);
     var claim = new Change.Put(LeaderTerm.PATH, Bytes.EMPTY, TreePMap.empty());
     var term = new LeaderTerm(world.commit(List.of(claim)));

@@ -176,7 +176,11 @@ class AgentOptionsTest extends LeaseFixture {
 
   private JobRunner reaper() {
     electLeader();
-    var reaper = new JobRunner(store, Runnable::run, leadership -> new CriticalReaper(leadership, () -> wallClockMillis));
+    var reaper =
+        new JobRunner(
+            store,
+            Runnable::run,
+            leadership -> new CriticalReaper(leadership, () -> wallClockMillis));
     reaper.begin(
         new LeaderTerm(store.local().tree().find(LeaderTerm.PATH).stat().modifiedRevision()));
     return reaper;

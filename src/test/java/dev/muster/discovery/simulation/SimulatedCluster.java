@@ -107,9 +107,14 @@ final class SimulatedCluster {
         List.of(
             monitor,
             expiry,
-            new JobRunner(store, Runnable::run, leadership -> new CriticalReaper(leadership, this::now)),
-            new JobRunner(store, Runnable::run, leadership -> new ServiceMonitor(leadership, this::now)),
-            new JobRunner(store, Runnable::run, leadership -> new HistoryRecorder(leadership, this::now, monitor::hasExpired)));
+            new JobRunner(
+                store, Runnable::run, leadership -> new CriticalReaper(leadership, this::now)),
+            new JobRunner(
+                store, Runnable::run, leadership -> new ServiceMonitor(leadership, this::now)),
+            new JobRunner(
+                store,
+                Runnable::run,
+                leadership -> new HistoryRecorder(leadership, this::now, monitor::hasExpired)));
     var claim = new Change.Put(LeaderTerm.PATH, Bytes.EMPTY, TreePMap.empty());
     var term = new LeaderTerm(fixture.commit(List.of(claim)));
     tasks.forEach(task -> task.begin(term));

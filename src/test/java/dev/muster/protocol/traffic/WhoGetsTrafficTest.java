@@ -163,7 +163,12 @@ class WhoGetsTrafficTest {
                 new Change.Put(webhook, Bytes.EMPTY, settings.attributes()),
                 new Change.Put(LeaderTerm.PATH, Bytes.EMPTY, TreePMap.empty()))));
     var monitor =
-        new JobRunner(store, Runnable::run, leadership -> new ServiceMonitor(leadership, () -> store.clock().millis() + TimeUnit.HOURS.toMillis(1)));
+        new JobRunner(
+            store,
+            Runnable::run,
+            leadership ->
+                new ServiceMonitor(
+                    leadership, () -> store.clock().millis() + TimeUnit.HOURS.toMillis(1)));
     monitor.begin(new LeaderTerm(store.local().revision()));
     monitor.tick(0);
   }

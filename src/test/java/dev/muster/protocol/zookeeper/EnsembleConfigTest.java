@@ -48,7 +48,11 @@ class EnsembleConfigTest {
     var claim =
         new Command.Transact(
             List.of(), List.of(new Change.Ensure(LeaderTerm.PATH, NodeLifetime.persistent())));
-    task = new JobRunner(server.store, Runnable::run, leadership -> new EnsembleConfig(leadership, () -> members));
+    task =
+        new JobRunner(
+            server.store,
+            Runnable::run,
+            leadership -> new EnsembleConfig(leadership, () -> members));
     task.begin(new LeaderTerm(((Reply.Done) server.store.submit(claim).join()).revision()));
   }
 

@@ -56,7 +56,13 @@ class LeaderTasksClusterTest {
           new LeaderTasks(
               store,
               List.of(
-                  expiry, new JobRunner(store, Threads.virtual("job"), leadership -> new NodeReaper(leadership, path -> false, 30_000, System::currentTimeMillis))));
+                  expiry,
+                  new JobRunner(
+                      store,
+                      Threads.virtual("job"),
+                      leadership ->
+                          new NodeReaper(
+                              leadership, path -> false, 30_000, System::currentTimeMillis))));
       heartbeats.start();
       leaderTasks.start();
     }

@@ -24,7 +24,15 @@ class NodeReaperTest {
   private final SimulatedLeaderStore store = new SimulatedLeaderStore(log, "n1");
   private final SteppedThreads threads = new SteppedThreads();
   private final JobRunner reaper =
-      new JobRunner(store, threads, leadership -> new NodeReaper(leadership, path -> path.isAtOrUnder(Path.of("/short")), GRACE, () -> clockMillis));
+      new JobRunner(
+          store,
+          threads,
+          leadership ->
+              new NodeReaper(
+                  leadership,
+                  path -> path.isAtOrUnder(Path.of("/short")),
+                  GRACE,
+                  () -> clockMillis));
 
   @AfterEach
   void close() {
@@ -197,7 +205,12 @@ class NodeReaperTest {
     store.create("/t", new NodeLifetime.Ttl(TTL));
     store.create("/c", NodeLifetime.container());
     List<Path> scanned = new ArrayList<>();
-    var counting = new JobRunner(store, threads, leadership -> new NodeReaper(leadership, path -> !scanned.add(path), GRACE, () -> clockMillis));
+    var counting =
+        new JobRunner(
+            store,
+            threads,
+            leadership ->
+                new NodeReaper(leadership, path -> !scanned.add(path), GRACE, () -> clockMillis));
     Command claim = LeaderTerm.claim(log.local(), "n1", 1, List.of());
     counting.begin(new LeaderTerm(((Reply.Done) log.submitFromOtherNode(claim)).revision()));
     counting.tick(0);

@@ -44,6 +44,7 @@ public final class SteppedThreads implements Executor {
 
   /** Unlike the thread's state, a future's blocker changes before {@code complete} returns. */
   private static boolean isWaiting(Thread thread) {
-    return LockSupport.getBlocker(thread) instanceof ManagedBlocker blocker && !blocker.isReleasable();
+    return LockSupport.getBlocker(thread) instanceof ManagedBlocker blocker
+        && !blocker.isReleasable();
   }
 }

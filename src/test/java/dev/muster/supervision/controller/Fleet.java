@@ -114,7 +114,11 @@ final class Fleet implements AutoCloseable {
   final OptIns optIns = new OptIns(this, processes.contacts);
   private final PodClients clients = new PodClients(this, processes);
   private final MutualWaits mutualWaits = new MutualWaits(this);
-  private final JobRunner history = new JobRunner(store, Runnable::run, leadership -> new HistoryRecorder(leadership, store.clock(), any -> false));
+  private final JobRunner history =
+      new JobRunner(
+          store,
+          Runnable::run,
+          leadership -> new HistoryRecorder(leadership, store.clock(), any -> false));
   private final CanarySeats seats = new CanarySeats(store);
   final DeliveryRecorder deliveries =
       new DeliveryRecorder(

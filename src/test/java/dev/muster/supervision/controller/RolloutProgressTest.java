@@ -73,10 +73,16 @@ class RolloutProgressTest {
   private final List<String> auditEvents = new ArrayList<>();
   private final RolloutProgress progress = progress();
   private final JobRunner outbox =
-      new JobRunner(store, Runnable::run, leadership -> new AuditOutbox(leadership, attempts -> {
-            attempts.forEach(this::recordEvent);
-            return CompletableFuture.completedFuture(null);
-          }));
+      new JobRunner(
+          store,
+          Runnable::run,
+          leadership ->
+              new AuditOutbox(
+                  leadership,
+                  attempts -> {
+                    attempts.forEach(this::recordEvent);
+                    return CompletableFuture.completedFuture(null);
+                  }));
 
   private RolloutProgress progress() {
     return new RolloutProgress(

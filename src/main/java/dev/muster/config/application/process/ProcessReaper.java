@@ -20,10 +20,10 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Marks the processes that have ended, and later forgets them. A process runs as
- * long as a node is in {@linkplain Presence contact} with it or its instance is registered. Only
- * the time that this leader has observed counts as silence, so a new leader ends nothing early. An
- * overload counts as it does for leases.
+ * Marks the processes that have ended, and later forgets them. A process runs as long as a node is
+ * in {@linkplain Presence contact} with it or its instance is registered. Only the time that this
+ * leader has observed counts as silence, so a new leader ends nothing early. An overload counts as
+ * it does for leases.
  *
  * <p>The job also renews the reads of running processes. When a quota runs short, it frees the
  * records of ended processes, so that they never take the place of running ones.
@@ -78,52 +78,51 @@ public final class ProcessReaper extends Job {
   }
 
   private List<List<Change>> plan(State state, Presence found, long nowMillis) {
-      if (found.isComplete()) {
-        incompleteSinceMillis = null;
-      } else {
-        incompleteMillis = nowMillis;
-        incompleteSinceMillis = Objects.requireNonNullElse(incompleteSinceMillis, nowMillis);
-      }
-      long completeMillis =
-          incompleteMillis == null ? Long.MAX_VALUE : nowMillis - incompleteMillis;
-      Set<String> namespaces = state.tree().children(NamespaceNodes.PROCESSES).keySet();
-      byNamespace.keySet().retainAll(namespaces);
-      var round = new ProcessCensus.Round(state, found, nowMillis, completeMillis);
-      List<List<Change>> transactions = new ArrayList<>();
-      for (String namespace : namespaces) {
-        ProcessCensus census =
-            byNamespace.computeIfAbsent(namespace, name -> new ProcessCensus(store, name));
-        transactions.addAll(census.advance(round, Processes.of(state, namespace, decoder)));
-      }
-      // A client may be watching on a node that does not respond, unless that has lasted long.
-      if (incompleteSinceMillis == null
-          || nowMillis - incompleteSinceMillis >= ProcessLimits.SILENCE_MILLIS) {
-        transactions.addAll(forgetDeliveries(state, found, nowMillis));
-      }
-      return transactions;
+    if (found.isComplete()) {
+      incompleteSinceMillis = null;
+    } else {
+      incompleteMillis = nowMillis;
+      incompleteSinceMillis = Objects.requireNonNullElse(incompleteSinceMillis, nowMillis);
     }
+    long completeMillis = incompleteMillis == null ? Long.MAX_VALUE : nowMillis - incompleteMillis;
+    Set<String> namespaces = state.tree().children(NamespaceNodes.PROCESSES).keySet();
+    byNamespace.keySet().retainAll(namespaces);
+    var round = new ProcessCensus.Round(state, found, nowMillis, completeMillis);
+    List<List<Change>> transactions = new ArrayList<>();
+    for (String namespace : namespaces) {
+      ProcessCensus census =
+          byNamespace.computeIfAbsent(namespace, name -> new ProcessCensus(store, name));
+      transactions.addAll(census.advance(round, Processes.of(state, namespace, decoder)));
+    }
+    // A client may be watching on a node that does not respond, unless that has lasted long.
+    if (incompleteSinceMillis == null
+        || nowMillis - incompleteSinceMillis >= ProcessLimits.SILENCE_MILLIS) {
+      transactions.addAll(forgetDeliveries(state, found, nowMillis));
+    }
+    return transactions;
+  }
 
-    /** Frees the delivery records of clients that have no process, if their quota runs short. */
-    private List<List<Change>> forgetDeliveries(State state, Presence found, long nowMillis) {
-      // Without room for all processes, a client that has no record may still be running.
-      if (nowMillis < nextSearchMillis
-          || !DeliveryQuota.isShort(state, store.capacityBytes())
-          || Processes.freeBytes(state, store.capacityBytes()) <= 0) {
-        return List.of();
-      }
-      List<List<Change>> transactions =
-          DeliveryQuota.forget(
-              state,
-              store.clock(),
-              (namespace, record) ->
-                  store.clock().ageMillis(record.millis()) >= ProcessLimits.OWN_SILENCE_MILLIS
-                      && !found.isWatching(namespace, record.client())
-                      && ProcessRecord.nodesOf(state, namespace, record.client())
-                          .findAny()
-                          .isEmpty());
-      if (transactions.isEmpty()) {
-        nextSearchMillis = nowMillis + FRUITLESS_PAUSE_MILLIS;
-      }
-      return transactions;
+  /** Frees the delivery records of clients that have no process, if their quota runs short. */
+  private List<List<Change>> forgetDeliveries(State state, Presence found, long nowMillis) {
+    // Without room for all processes, a client that has no record may still be running.
+    if (nowMillis < nextSearchMillis
+        || !DeliveryQuota.isShort(state, store.capacityBytes())
+        || Processes.freeBytes(state, store.capacityBytes()) <= 0) {
+      return List.of();
+    }
+    List<List<Change>> transactions =
+        DeliveryQuota.forget(
+            state,
+            store.clock(),
+            (namespace, record) ->
+                store.clock().ageMillis(record.millis()) >= ProcessLimits.OWN_SILENCE_MILLIS
+                    && !found.isWatching(namespace, record.client())
+                    && ProcessRecord.nodesOf(state, namespace, record.client())
+                        .findAny()
+                        .isEmpty());
+    if (transactions.isEmpty()) {
+      nextSearchMillis = nowMillis + FRUITLESS_PAUSE_MILLIS;
+    }
+    return transactions;
   }
 }

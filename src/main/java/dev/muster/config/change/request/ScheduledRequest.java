@@ -33,9 +33,9 @@ import org.jboss.logging.Logger;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Publishes a scheduled change request. A request that cannot be published
- * records the reason and is unscheduled. Only attempts with an unknown outcome are retried, which
- * is safe because publishing closes the request.
+ * Publishes a scheduled change request. A request that cannot be published records the reason and
+ * is unscheduled. Only attempts with an unknown outcome are retried, which is safe because
+ * publishing closes the request.
  */
 public final class ScheduledRequest extends Job {
   /** The delay before retrying an attempt with an unknown outcome. */
@@ -151,18 +151,20 @@ public final class ScheduledRequest extends Job {
 
   /** Runs the operation unless the request was rescheduled. */
   private WriteResult update(BiFunction<State, ChangeRequest, PlannedWrite> planner) {
-    return requests.update(
-        due.namespace,
-        due.number,
-        SCHEDULER,
-        (state, request) -> {
-          if (request.scheduledAtMillis() != due.atMillis) {
-            throw new Rejected(
-                    ErrorCode.CHANGE_REQUEST_CHANGED, "The change request was rescheduled.")
-                .toException();
-          }
-          return planner.apply(state, request);
-        }).join();
+    return requests
+        .update(
+            due.namespace,
+            due.number,
+            SCHEDULER,
+            (state, request) -> {
+              if (request.scheduledAtMillis() != due.atMillis) {
+                throw new Rejected(
+                        ErrorCode.CHANGE_REQUEST_CHANGED, "The change request was rescheduled.")
+                    .toException();
+              }
+              return planner.apply(state, request);
+            })
+        .join();
   }
 
   private AuditedOperation auditEvent(ChangeRequest request, Map<String, String> extraFacts) {

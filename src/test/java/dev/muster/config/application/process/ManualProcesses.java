@@ -26,7 +26,12 @@ public final class ManualProcesses {
     this.contacts = new Contacts(store.clock()::millis);
     this.recorder = new ProcessRecorder(store);
     this.reaper =
-        new JobRunner(store, Runnable::run, leadership -> new ProcessReaper(leadership, new RegisteredInstances(), this::presence, () -> nowMillis));
+        new JobRunner(
+            store,
+            Runnable::run,
+            leadership ->
+                new ProcessReaper(
+                    leadership, new RegisteredInstances(), this::presence, () -> nowMillis));
   }
 
   public void begin(LeaderTerm term) {

@@ -67,7 +67,11 @@ abstract class ProcessFixture {
   private long termStart;
   private long rounds;
   private final JobRunner reaper =
-      new JobRunner(store, Runnable::run, leadership -> new ProcessReaper(leadership, DECODER, this::presence, () -> now - termStart));
+      new JobRunner(
+          store,
+          Runnable::run,
+          leadership ->
+              new ProcessReaper(leadership, DECODER, this::presence, () -> now - termStart));
 
   @BeforeEach
   void start() {

@@ -472,7 +472,9 @@ class ProcessesTest extends ProcessFixture {
   }
 
   private long reportRejections() {
-    var monitor = new JobRunner(store, Runnable::run, leadership -> new RejectionMonitor(leadership, DECODER));
+    var monitor =
+        new JobRunner(
+            store, Runnable::run, leadership -> new RejectionMonitor(leadership, DECODER));
     monitor.begin(term);
     monitor.tick(0);
     return RejectionMonitor.count(store.local());

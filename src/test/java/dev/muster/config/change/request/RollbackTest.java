@@ -201,7 +201,9 @@ class RollbackTest extends PipelineFixture {
   void aRecordIsDeletedWithTheLastOfItsReleases() {
     long first = publishFiles("a.yml", "a: 1", "b.yml", "b: 1");
     publishFiles("a.yml", "a: 2", "b.yml", "b: 2");
-    var reaper = new JobRunner(store, Runnable::run, leadership -> new HistoryReaper(leadership, store.clock()));
+    var reaper =
+        new JobRunner(
+            store, Runnable::run, leadership -> new HistoryReaper(leadership, store.clock()));
     var claim =
         List.<Change>of(
             new Change.Ensure(LeaderTerm.PATH.parent(), NodeLifetime.persistent()),

@@ -56,10 +56,16 @@ class ScheduledRequestsTest {
 
   private final List<AuditEntry> auditLog = new ArrayList<>();
   private final JobRunner outbox =
-      new JobRunner(store, Runnable::run, leadership -> new AuditOutbox(leadership, attempts -> {
-            auditLog.addAll(attempts);
-            return CompletableFuture.completedFuture(null);
-          }));
+      new JobRunner(
+          store,
+          Runnable::run,
+          leadership ->
+              new AuditOutbox(
+                  leadership,
+                  attempts -> {
+                    auditLog.addAll(attempts);
+                    return CompletableFuture.completedFuture(null);
+                  }));
 
   private long clock() {
     return start + elapsedMillis;
@@ -67,7 +73,11 @@ class ScheduledRequestsTest {
 
   private JobRunner startLeader() {
     JobRunner leader =
-        new JobRunner(store, threads, leadership -> ScheduledRequest.all(leadership, new Secrets(MasterKeys.NONE), this::clock));
+        new JobRunner(
+            store,
+            threads,
+            leadership ->
+                ScheduledRequest.all(leadership, new Secrets(MasterKeys.NONE), this::clock));
     LeaderTerm leaderTerm = new LeaderTerm(claimLeadership());
     leader.begin(leaderTerm);
     outbox.begin(leaderTerm);

@@ -201,10 +201,16 @@ class ConsulSessionTest {
   private List<AuditEntry> auditEvents() {
     List<AuditEntry> events = new CopyOnWriteArrayList<>();
     JobRunner outbox =
-        new JobRunner(store, Runnable::run, leadership -> new AuditOutbox(leadership, batch -> {
-              events.addAll(batch);
-              return CompletableFuture.completedFuture(null);
-            }));
+        new JobRunner(
+            store,
+            Runnable::run,
+            leadership ->
+                new AuditOutbox(
+                    leadership,
+                    batch -> {
+                      events.addAll(batch);
+                      return CompletableFuture.completedFuture(null);
+                    }));
     outbox.begin(
         new LeaderTerm(store.local().tree().find(LeaderTerm.PATH).stat().createdRevision()));
     Await.until(
