@@ -171,8 +171,7 @@ class StoreProducer {
 
       var encryptor = new Encryptor(taskStore, masterKeys, plainTexts);
       var upgrade = new Upgrade(raft, secrets, worker);
-      // Jobs that parse or scan much get platform threads, because virtual ones are not
-      // time-sliced.
+      // Virtual threads are not time-sliced, so jobs that parse or scan much get platform threads.
       this.leaderTasks =
           new LeaderTasks(
               raft,

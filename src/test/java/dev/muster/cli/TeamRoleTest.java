@@ -151,11 +151,13 @@ class TeamRoleTest extends CliFixture {
     assertContains("hunter2-9", ok("apply", files, "--dry-run", "--json").out());
     environment.put("MUSTER_TOKEN", team);
 
+    // The last content would break the other team's application, and is refused.
     for (String content :
         List.of(
             "pool: 9\n", "other: 1\n", "muster.include: storefront-admin.yml\npool: ${hidden}\n")) {
       file("in/storefront.yml", content);
-      String plan = ok("apply", files, "--dry-run", "--json").out();
+      Run run = exits(content.contains("hidden") ? 3 : 0, "apply", files, "--dry-run", "--json");
+      String plan = run.out() + run.err();
       assertFalse(plan.contains("hunter2") || plan.contains("storefronts"), plan);
     }
   }
@@ -180,6 +182,40 @@ class TeamRoleTest extends CliFixture {
     ok("rollout", "promote", "storefront.yml");
 
     assertEquals(0, waiting.join().exit(), () -> waiting.join().toString());
+    assertEquals("pool: 9\n", ok("config", "get", "storefront.yml").out());
+  }
+
+  @Test
+  void comparingAndPromotingNeedOnlyTheItemsThatTheyConcern() throws IOException {
+    ok("apply", files);
+    environment.put("MUSTER_TOKEN", admin);
+    String staging = namespace + "-staging";
+    ok("namespace", "create", staging);
+    List<String> readable = List.of("storefront.yml", "storefronts.yml", "application.yml");
+    for (String item : readable) {
+      ok("config", "put", item, file("staged", "pool: 9\n"), "-n", staging);
+      String grant = "read:/namespaces/" + staging + "/configs/" + item;
+      ok("role", "put", staging + "-" + item, "--grant", grant);
+    }
+    ok("config", "put", "storefront-prod.yml", file("staged", "pool: 9\n"), "-n", staging);
+    Stream<String> roles = readable.stream().map(item -> "--role=" + staging + "-" + item);
+    String[] create =
+        Stream.concat(Stream.of("token", "create", staging, "--role", namespace), roles)
+            .toArray(String[]::new);
+    environment.put("MUSTER_TOKEN", ok(create).out().strip());
+
+    // An item that is hidden on one side is not said to be missing there.
+    Run diff = exits(3, "diff", namespace, staging, "--json");
+    assertEquals(
+        List.of("application.yml", "storefront.yml"), diff.json().findValuesAsText("name"));
+    assertContains("Only the items that you may read", diff.err());
+
+    for (String item : List.of("storefronts.yml", "application.yml", "storefront-prod.yml")) {
+      assertDenied("promote", "--from", staging, "storefront.yml", item, "--dry-run");
+      assertDenied("promote", "--from", staging, "storefront.yml", "--key", item, "pool");
+    }
+    assertEquals("pool: 8\n", ok("config", "get", "storefront.yml").out());
+    ok("promote", "--from", staging, "--key", "storefront.yml", "pool");
     assertEquals("pool: 9\n", ok("config", "get", "storefront.yml").out());
   }
 

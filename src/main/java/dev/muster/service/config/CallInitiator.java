@@ -19,7 +19,7 @@ public class CallInitiator implements Initiator {
 
   public CallInitiator(Call call, State state, String namespace) {
     this.call = call;
-    this.allowed = call.allowedHarms();
+    this.allowed = call.options().allowed();
     this.namespace = namespace;
     this.state = state;
   }
@@ -39,6 +39,11 @@ public class CallInitiator implements Initiator {
   @Override
   public boolean showsContent(String item) {
     return call.isAllowed(Verb.READ, Addresses.item(namespace, item));
+  }
+
+  @Override
+  public boolean mayReveal(String item) {
+    return call.isAllowed(Verb.REVEAL, Addresses.item(namespace, item));
   }
 
   @Override

@@ -20,6 +20,7 @@ import io.smallrye.mutiny.Uni;
 import jakarta.inject.Singleton;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
+import java.util.function.Predicate;
 
 /** Writes single configuration items. A write through the REST API is checked for harm first. */
 @Singleton
@@ -134,13 +135,17 @@ public class PublishService {
   /** Publishes an earlier release as a new one. */
   public Uni<Versioned<ItemWritten>> rollBack(
       Call call, ItemKey key, long release, Precondition precondition) {
+    // The release may be stored under one of the item's former names.
+    Predicate<String> mayReveal =
+        item -> SecretAccess.tryReveal(call, new ItemKey(key.namespace(), item));
     return write(
         call,
         Action.CONFIG_RESTORE,
         key,
         false,
         writer ->
-            revealing(call, key, writer)
+            writer
+                .with(changeSet -> changeSet.withReveal(mayReveal))
                 .rollback(key.namespace(), key.name(), release, call.publication(), precondition));
   }
 
@@ -177,10 +182,12 @@ public class PublishService {
     DirectChanges writer =
         call.fenced(items, items::withStore)
             .with(changeSet -> isChecked ? changeSet.withInitiator(report) : changeSet.unchecked());
-    if (call.endsRollouts()) {
+    if (call.options().endsRollouts()) {
       writer = writer.with(changeSet -> changeSet.withEndsRollouts(true));
     }
-    return call.skipsCanary() ? writer : writer.withPolicy(RequiredCanary::checkDirectWrite);
+    return call.options().skipsCanary()
+        ? writer
+        : writer.withPolicy(RequiredCanary::checkDirectWrite);
   }
 
   private static DirectChanges revealing(Call call, ItemKey key, DirectChanges writer) {

@@ -15,6 +15,7 @@ import dev.muster.service.config.ItemKey;
 import dev.muster.service.config.history.Diff;
 import dev.muster.service.config.history.DiffService;
 import dev.muster.service.config.history.DiffService.DiffOptions;
+import dev.muster.service.config.history.HistoryService;
 import dev.muster.service.watch.ReadOptions;
 import io.smallrye.mutiny.Uni;
 import jakarta.validation.constraints.Max;
@@ -42,8 +43,8 @@ public class DiffResource {
   public record DiffParams(
       @Parameter(description = "A release number, or 0 for no content. Default: the preceding one")
           @RestQuery
-          @Min(0)
-          @Nullable Integer from,
+          @Min(HistoryService.RELEASE_MIN)
+          @Nullable Long from,
       @Parameter(description = "The number of context lines around each change in `unified`")
           @RestQuery
           @Max(1_000)
@@ -66,8 +67,8 @@ public class DiffResource {
       @BeanParam ItemPath path,
       @Parameter(description = "A release number, or 0 for no content. Default: the latest one")
           @RestQuery
-          @Min(0)
-          @Nullable Integer to,
+          @Min(HistoryService.RELEASE_MIN)
+          @Nullable Long to,
       @BeanParam DiffParams diff,
       @BeanParam ReadParams read) {
     return diffs.compare(call(), path.key(), to, diff.options(), read.options());
