@@ -36,6 +36,7 @@ import dev.muster.store.core.Bytes;
 import dev.muster.store.core.Change;
 import dev.muster.store.core.Command;
 import dev.muster.store.core.NodeLifetime;
+import dev.muster.store.leader.JobRunner;
 import dev.muster.store.leader.LeaderTerm;
 import java.util.ArrayList;
 import java.util.List;
@@ -112,7 +113,8 @@ class RenamedItemTest extends PipelineFixture {
             new Change.Ensure(LeaderTerm.PATH, NodeLifetime.persistent()),
             new Change.SetData(LeaderTerm.PATH, Bytes.EMPTY));
     store.submit(new Command.Transact(List.of(), claim)).join();
-    var reaper = new HistoryReaper(store, store.clock());
+    var reaper =
+        new JobRunner(store, Runnable::run, leader -> new HistoryReaper(leader, store.clock()));
     reaper.begin(new LeaderTerm(store.local().revision()));
     reaper.tick(0);
   }
