@@ -111,10 +111,6 @@ public final class CurrentItem {
         : ItemMetadata.isSecret(node.attributes());
   }
 
-  ChangeSet changeSet() {
-    return changeSet;
-  }
-
   boolean mayReveal() {
     return changeSet.mayReveal().test(name);
   }
