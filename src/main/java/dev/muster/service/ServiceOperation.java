@@ -90,6 +90,11 @@ public final class ServiceOperation {
         : result;
   }
 
+  /** Like {@link #run}, for work that waits for its steps on a virtual thread. */
+  public <T> Uni<Versioned<T>> runBlocking(Supplier<Versioned<T>> work) {
+    return run(() -> Workers.blocking(work));
+  }
+
   /** Like {@link #run}, for work that returns a future whose result must be converted. */
   public <R, T> Uni<Versioned<T>> submit(
       Supplier<CompletionStage<R>> work, Function<R, Versioned<T>> convert) {
@@ -153,7 +158,8 @@ public final class ServiceOperation {
     return recorded == null ? Uni.createFrom().item(result) : recorded.replaceWith(result);
   }
 
-  private <T> Uni<T> fail(MusterException error) {
+  private <T> Uni<T> fail(MusterException cause) {
+    MusterException error = Errors.namingFullDisk(cause, policy.store());
     return audit(error).replaceWith(Uni.createFrom().<T>failure(error));
   }
 
@@ -267,11 +273,11 @@ public final class ServiceOperation {
       List<String> items) {
     Caller caller = call.caller();
     Map<String, String> details = new TreeMap<>(call.auditDetails());
-    if (call.skipsCanary()) {
+    if (call.options().skipsCanary()) {
       details.put("steps", "none");
     }
-    if (!call.allowedHarms().isEmpty()) {
-      details.put("allow", Harm.join(call.allowedHarms()));
+    if (!call.options().allowed().isEmpty()) {
+      details.put("allow", Harm.join(call.options().allowed()));
     }
     if (outcome == AuditOutcome.REFUSED && error != null) {
       details.put("why", error.detail()); // A denial names permissions, never content.
@@ -281,11 +287,11 @@ public final class ServiceOperation {
         new AuditEntry(
             identity.name(),
             identity.kind() == Identity.Kind.ANYONE ? "" : identity.kind().text(),
-            call.declaredAuthor(),
+            call.options().author(),
             caller.address(),
             recorded.auditName(),
             subject(),
-            call.message(),
+            call.options().message(),
             outcome,
             error == null ? null : error.code().text(),
             revision,

@@ -88,7 +88,7 @@ class SourceHarmsTest extends CanaryFixture {
             .count());
 
     push("cart.yml", "a: 2");
-    push("cart.yml", "");
+    push("cart.yml", "# none");
     assertWaits("empty", "cart.yml");
   }
 
@@ -119,6 +119,20 @@ class SourceHarmsTest extends CanaryFixture {
     tick();
     assertEquals("", content("cart.yml"));
     assertWaits("empty", "pay.yml", "till.yml");
+  }
+
+  @Test
+  void aCommitThatMovesTheFilesWaitsButARevertOfANewFileDoesNot() {
+    follow("README.md", "Hi", "cart.yml", "a: 1");
+    startProcess("cart");
+    push("cart.properties", "a=2");
+    push("cart.properties", null);
+    assertSynced();
+
+    push("cart.yml", null, "settings/cart.yml", "a: 1");
+    assertWaits("drop", "cart.yml");
+    allow("drop");
+    assertSynced();
   }
 
   @Test

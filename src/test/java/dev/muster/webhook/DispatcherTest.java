@@ -44,12 +44,12 @@ class DispatcherTest {
   private final Deque<Request> inFlight = new ArrayDeque<>();
   private final SteppedThreads threads = new SteppedThreads();
   private final Dispatcher webhooks =
-        new Dispatcher(
-            fixture.store,
-            (state, webhook, delivery) -> {
-              inFlight.add(new Request(webhook, delivery, new CompletableFuture<>()));
-              return inFlight.getLast().result;
-            });
+      new Dispatcher(
+          fixture.store,
+          (state, webhook, delivery) -> {
+            inFlight.add(new Request(webhook, delivery, new CompletableFuture<>()));
+            return inFlight.getLast().result;
+          });
   private final JobRunner dispatcher = newLeader();
 
   private final WebhookWriter writer =
@@ -94,6 +94,21 @@ class DispatcherTest {
 
   private List<Status> statuses() {
     return fixture.deliveries("a").stream().map(Delivery::status).toList();
+  }
+
+  @Test
+  void aRestoredWebhookSendsNothingUntilItIsSavedAgain() {
+    fixture.commit(List.of(fixture.outbox("a").webhook().markRestored()));
+    emit("1");
+    dispatcher.tick(0);
+    assertEquals(0, inFlight.size());
+    assertTrue(fixture.outbox("a").error().contains("restored"));
+
+    writer
+        .put("shop", "a", new WebhookSpec(null, null, null, null), new Precondition.None())
+        .join();
+    dispatcher.tick(250);
+    assertEquals("1", respond(200).summary());
   }
 
   @Test

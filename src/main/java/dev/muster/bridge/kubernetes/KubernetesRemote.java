@@ -11,16 +11,21 @@ import dev.muster.bridge.engine.RemotePlatform;
 import dev.muster.bridge.engine.RemotePlatform.Reconciled;
 import dev.muster.bridge.engine.SyncContext;
 import dev.muster.bridge.kubernetes.PodRegistrations.ServicePod;
+import dev.muster.config.application.FilledObjects;
 import dev.muster.config.effective.EffectiveConfigs;
+import dev.muster.config.effective.layer.ClientSpec;
 import dev.muster.config.secret.TextCipher;
+import dev.muster.error.MusterException;
 import dev.muster.format.Problem;
 import dev.muster.outbound.RemoteException;
 import dev.muster.outbound.RemoteServer;
 import dev.muster.service.Listing;
+import dev.muster.store.core.Node;
 import dev.muster.store.memory.FetchMemory;
 import dev.muster.store.memory.Heap;
 import dev.muster.store.replicated.ClusterClock;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -229,6 +234,9 @@ final class KubernetesRemote implements RemotePlatform {
       problems.addAll(bound.problems());
       hasBacklog = !bound.isComplete();
     }
+    if (seen.error == null) {
+      recordFilled(context, bridge);
+    }
     ConfigFiller.Outcome filled = filler.update(context, bridge, seen.objects);
     problems.addAll(filled.problems());
     return new Reconciled(
@@ -237,5 +245,23 @@ final class KubernetesRemote implements RemotePlatform {
         problems,
         seen.error != null ? seen.error : filled.error(),
         hasBacklog);
+  }
+
+  /** Tells the check for harm which configurations the objects get. The next pass repeats it. */
+  private void recordFilled(SyncContext context, Bridge bridge) {
+    Set<ClientSpec> clients = new HashSet<>();
+    for (ConfigObject object : seen.objects) {
+      try {
+        if (bridge.settings().kubernetes().fills(object.application())) {
+          clients.add(object.client(bridge.namespace()));
+        }
+      } catch (MusterException invalid) {
+        // The filler reports the object, and leaves it as it is.
+      }
+    }
+    Node stored = context.store().local().tree().find(bridge.path());
+    if (stored != null && !clients.equals(FilledObjects.of(stored, bridge.namespace()))) {
+      context.commit(bridge, List.of(FilledObjects.put(bridge.path(), clients)));
+    }
   }
 }

@@ -22,6 +22,7 @@ import dev.muster.service.NamespaceChecks;
 import dev.muster.service.ServiceOperation;
 import dev.muster.service.Versioned;
 import dev.muster.service.Workers;
+import dev.muster.service.WriteOptions;
 import dev.muster.service.config.CallInitiator;
 import dev.muster.service.config.ItemKey;
 import dev.muster.service.config.ReviewIdentity;
@@ -118,7 +119,7 @@ public class ChangeService {
     Submission submission =
         call.fenced(pipeline, pipeline::withStore).prepare(state, changeSet, route);
     if (options.skipsCanary()) {
-      call.withoutCanary();
+      call.with(WriteOptions::withoutCanary);
       return submission;
     }
     return submission.enforcingCanary();
@@ -150,9 +151,17 @@ public class ChangeService {
         effects.of(call, submission, options, checked.wasAnalyzed() ? Depth.ALL : Depth.CONTENTS);
     return Uni.createFrom()
         .completionStage(options.startsRollout() ? submission.runAndStart() : submission.run())
+        .invoke(outcome -> requireWritten(plan, outcome))
         .flatMap(outcome ->
             Workers.offload(() ->
                 result(call, Transfer.of(submission, source, options, outcome, found), outcome)));
+  }
+
+  /** A rename or a rollback is one transaction, so its rejection leaves nothing to finish. */
+  private static void requireWritten(Plan plan, Outcome outcome) {
+    if (plan.changeSet().origin().kind() == Origin.Kind.DIRECT && outcome.published().isEmpty()) {
+      Rejected.throwIfPresent(outcome.rejection());
+    }
   }
 
   /** Returns the dry run. The refusal of a harmful one has it as the member {@code transfer}. */

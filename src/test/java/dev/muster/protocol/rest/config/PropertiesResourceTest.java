@@ -80,11 +80,11 @@ class PropertiesResourceTest {
         .then()
         .body("value", equalTo("größer"))
         .body("line", equalTo(5));
-    publish(namespace, "app.yaml", "# one\na: 1 # first\nb: two\n");
-    put(namespace, "app.yaml", "a", "2").statusCode(200);
-    put(namespace, "app.yaml", "c.d", "new").statusCode(200);
+    publish(namespace, "web.yaml", "# one\na: 1 # first\nb: two\n");
+    put(namespace, "web.yaml", "a", "2").statusCode(200);
+    put(namespace, "web.yaml", "c.d", "new").statusCode(200);
     given()
-        .get(Http.itemPath(namespace, "app.yaml"))
+        .get(Http.itemPath(namespace, "web.yaml"))
         .then()
         .body(equalTo("# one\na: 2 # first\nb: two\nc:\n  d: new\n"));
   }
@@ -111,8 +111,11 @@ class PropertiesResourceTest {
         .delete(property(namespace, "app.yaml", "b"))
         .then()
         .statusCode(412);
+    given().delete(property(namespace, "app.yaml", "b")).then().statusCode(200);
+    given().get(Http.itemPath(namespace, "app.yaml")).then().body(equalTo("# one\n"));
+    publish(namespace, "list.yaml", "b: [1]\n");
     given()
-        .delete(property(namespace, "app.yaml", "b"))
+        .delete(property(namespace, "list.yaml", "b[0]"))
         .then()
         .statusCode(422)
         .body("code", equalTo("inapplicable-change"));
