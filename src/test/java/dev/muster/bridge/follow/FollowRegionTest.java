@@ -166,7 +166,7 @@ class FollowRegionTest extends RegionFixture {
 
     // The item is valid only without the schema, whose deletion is read at the same time.
     done(new SchemaWriter(primary.store).delete(NS, "app", NONE));
-    primary.publish("app/a.json", "{}");
+    primary.publish("app/a.json", "{\"host\": \"a\"}");
     assertStatus("synced", standby.poll());
     assertNull(schema("app"));
     assertNotNull(schema("own"));
