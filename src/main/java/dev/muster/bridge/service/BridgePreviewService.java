@@ -1,5 +1,6 @@
 package dev.muster.bridge.service;
 
+import dev.muster.bridge.BridgeConnector;
 import dev.muster.bridge.engine.Bridge;
 import dev.muster.bridge.engine.BridgeKey;
 import dev.muster.bridge.engine.BridgeSettings;
@@ -10,7 +11,6 @@ import dev.muster.bridge.follow.FollowPlan;
 import dev.muster.bridge.follow.FollowStatus;
 import dev.muster.bridge.follow.FollowedServers;
 import dev.muster.bridge.follow.RemoteKeys;
-import dev.muster.bridge.remote.BridgeConnector;
 import dev.muster.bridge.service.BridgeView.BridgeProblem;
 import dev.muster.concurrent.Threads;
 import dev.muster.config.change.request.ChangePipeline;
@@ -129,20 +129,14 @@ public class BridgePreviewService {
         return Versioned.at(
             state.revision(), new BridgePreview(instances, problems, List.of(), null));
       }
-      FollowPlan.Target target =
+      String recordId =
           stored != null && stored.settings().hasSameRemote(settings)
-              ? FollowedServers.target(state, stored)
-              : new FollowPlan.Target(
-                  key.namespace(), key.name(), "none", 0, false, FollowedServers.region(settings));
+              ? FollowedServers.recordId(stored)
+              : "none";
+      var target =
+          new FollowPlan.Target(key.namespace(), key.name(), recordId, 0, false, settings.config());
       RemoteKeys keys = connector.keys(settings, credential);
-      var plan =
-          FollowPlan.of(
-              pipeline,
-              state,
-              target,
-              keys,
-              keys.list(state, key.namespace()),
-              force ? Long.MAX_VALUE : 0);
+      var plan = FollowPlan.read(pipeline, state, target, keys, force ? Long.MAX_VALUE : 0);
       List<KeyChange> changes =
           plan.steps().stream()
               .limit(CHANGES_MAX)

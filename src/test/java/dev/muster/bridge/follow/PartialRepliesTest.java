@@ -67,7 +67,7 @@ class PartialRepliesTest {
 
   @Test
   void nacosListFailsUnlessItsPagesAreComplete() {
-    var keys = new NacosKeys(RemoteServer.nacos(http, url, ""), "", List.of());
+    var keys = new NacosKeys(RemoteServer.nacos(http, url), "", "", List.of());
     bodies.put("pageNo=1&", PAGE.formatted("a"));
     assertThrows(RemoteException.class, () -> list(keys));
     bodies.put("pageNo=2&", PAGE.formatted("a"));
@@ -93,7 +93,7 @@ class PartialRepliesTest {
     assertTrue(list(keys).isPartial());
   }
 
-  private RemoteKeys.Listing list(RemoteKeys keys) {
+  private RemoteKeys.Listing list(ServerKeys keys) {
     return keys.list(store.local(), "shop");
   }
 }
