@@ -21,9 +21,6 @@ import java.util.regex.Pattern;
 
 /** Gives the includes of renamed items their new names. Call it on a worker. */
 public final class IncludeRewrites {
-  /** Matches a whole name, and not a part of a longer one. */
-  private static final String NAME = "(?<![\\w./-])%s(?![\\w./-])";
-
   private IncludeRewrites() {}
 
   /**
@@ -69,7 +66,7 @@ public final class IncludeRewrites {
       return content;
     }
     for (Include include : outdated) {
-      Matcher name = Pattern.compile(NAME.formatted(Pattern.quote(include.item()))).matcher(text);
+      Matcher name = wholeName(include.item()).matcher(text);
       if (name.find(startOfLine(text, include.line()))) {
         String newName = renaming.newName(include.item());
         text = text.substring(0, name.start()) + newName + text.substring(name.end());
@@ -86,6 +83,11 @@ public final class IncludeRewrites {
           .toException();
     }
     return rewritten;
+  }
+
+  /** Matches a name, but not a part of a longer one. */
+  private static Pattern wholeName(String name) {
+    return Pattern.compile("(?<![\\w./-])" + Pattern.quote(name) + "(?![\\w./-])");
   }
 
   private static int startOfLine(String text, int line) {

@@ -154,13 +154,13 @@ final class ReaderCheck {
    * remembered, so each variant counts unless running processes show which ones are in use.
    */
   private Set<ClientSpec> rememberedReads(Candidate candidate) {
+    Set<ClientSpec> reads = new HashSet<>();
     if (terms.dropped().isEmpty()) {
-      return Set.of();
+      return reads;
     }
     String name = candidate.application().name();
     boolean isRunning =
         !ProcessIndex.of(impact.state, impact.namespace).running(Set.of(), Set.of(name)).isEmpty();
-    Set<ClientSpec> reads = new HashSet<>();
     for (Node node : ObservedRead.nodesOf(impact.state, impact.namespace, name)) {
       if (ObservedRead.decode(impact.namespace, node)
           instanceof ObservedRead.Effective(ClientSpec client)) {

@@ -22,6 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /** Reads, sets and removes one property by its dotted key; see {@link PropertyView} for keys. */
 public final class SingleProperty {
@@ -129,12 +130,17 @@ public final class SingleProperty {
     int depth = steps.size() - 1;
     while (depth > 0
         && descendant(root, steps.subList(0, depth - 1)) instanceof Mapping parent
-        && parent.members().get(steps.get(depth - 1)) instanceof Member member
-        && isBlockOfOne(member.value())
-        && member.value().span().start() >= member.name().end()) { // An alias's value is earlier.
+        && isOwnBlockOfOne(parent.members().get(steps.get(depth - 1)))) {
       depth--;
     }
     return steps.subList(0, depth);
+  }
+
+  /** An alias's value is not its own, and stands earlier in the text. */
+  private static boolean isOwnBlockOfOne(@Nullable Member member) {
+    return member != null
+        && isBlockOfOne(member.value())
+        && member.value().span().start() >= member.name().end();
   }
 
   private static boolean isBlockOfOne(Value value) {

@@ -112,7 +112,8 @@ public class WebhookService {
       Call call, WebhookKey key, WebhookSpec spec, Precondition precondition) {
     return perform(call, Action.WEBHOOK_PUT, key.namespace)
         .runBlocking(() -> {
-          if (spec.url() instanceof HttpUrl url) {
+          HttpUrl url = spec.url();
+          if (url != null) {
             runOnWorker(() -> outbound.checkHost("url", url.host()));
           }
           WriteResult.Written write =

@@ -107,7 +107,7 @@ class FencingTest {
     given()
         .config(Http.EXACT_CONTENT_TYPE)
         .contentType("application/json")
-        .body("{\"a\":1}")
+        .body("{\"a\":2}")
         .put(Http.itemPath(requests.namespace, "app.json"))
         .then()
         .statusCode(201);

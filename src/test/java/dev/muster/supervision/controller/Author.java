@@ -12,6 +12,7 @@ import dev.muster.config.change.request.ChangeRequests;
 import dev.muster.config.change.request.ChangeRequests.Actor;
 import dev.muster.config.change.request.ChangeReviews;
 import dev.muster.config.change.request.Proposal;
+import dev.muster.config.harm.Harm;
 import dev.muster.config.history.Releases;
 import dev.muster.config.history.Retention;
 import dev.muster.config.item.Content;
@@ -27,6 +28,7 @@ import dev.muster.store.core.Bytes;
 import dev.muster.store.replicated.LocalStore;
 import dev.muster.supervision.controller.Pod.Effect;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
@@ -89,7 +91,9 @@ final class Author {
         Stream.of(items)
             .map(item -> new Proposal(item, content.get(), MetadataChange.NONE, null, plan))
             .toList();
-    WriteResult created = requests.create(NS, proposals, "ann", Publication.ANONYMOUS).join();
+    // A deletion is meant to take the file's values from its readers.
+    Publication publication = Publication.ANONYMOUS.allowing(Set.of(Harm.DROP));
+    WriteResult created = requests.create(NS, proposals, "ann", publication).join();
     long number =
         assertInstanceOf(WriteResult.RequestUpdated.class, created, created::toString).number();
     if (approver != null) {

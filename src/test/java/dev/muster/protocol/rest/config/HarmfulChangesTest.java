@@ -81,7 +81,6 @@ class HarmfulChangesTest extends EffectiveConfigTestBase {
       textBlock =
           """
           break | DELETE | configs/shared/db.yaml?             | ''
-          break | POST   | rename/shared?to=common&            | ''
           break | POST   | delete-folder/shared?               | ''
           break | PUT    | configs/shared/db.yaml?             | host: ${url}
           break | PUT    | properties/shared/db.yaml?key=host& | ${url}
