@@ -3944,7 +3944,9 @@ components:
         release:
           type: integer
           format: int64
-          description: "The release's number in the item's history, starting at 1"
+          description: "The release's number in the item's history, starting at 1.\
+            \ A release from before a rename has its negated revision if the new name\
+            \ uses its number too"
         action:
           type: string
           description: "The kind of change: `published`, `described` (metadata only),\
@@ -4783,6 +4785,10 @@ components:
           type: string
           description: The reason the content could not be applied; omit it to report
             success
+        failedStart:
+          type: boolean
+          description: "The failure is that the application could not start, for which\
+            \ the content may or may not be the cause. Requires `failed`"
         restart:
           type: boolean
           description: "The content is valid, but takes effect at the client's next\
@@ -7313,7 +7319,9 @@ components:
         release:
           type: integer
           format: int64
-          description: "The release's number in the item's history, starting at 1"
+          description: "The release's number in the item's history, starting at 1.\
+            \ A release from before a rename has its negated revision if the new name\
+            \ uses its number too"
         revision:
           type: integer
           format: int64
@@ -7377,8 +7385,8 @@ components:
       properties:
         harm:
           type: string
-          description: "One of `break`, `empty`, `delete`, `shared`, `secret` and\
-            \ `overwrite`"
+          description: "One of `break`, `drop`, `empty`, `delete`, `shared`, `secret`\
+            \ and `overwrite`"
         detail:
           type: string
           description: What the change would do
@@ -7639,7 +7647,9 @@ components:
         release:
           type: integer
           format: int64
-          description: "The release's number in the item's history, starting at 1"
+          description: "The release's number in the item's history, starting at 1.\
+            \ A release from before a rename has its negated revision if the new name\
+            \ uses its number too"
         revision:
           type: integer
           format: int64
@@ -7683,10 +7693,14 @@ components:
         secret:
           type: boolean
           description: True if the release is a secret; otherwise absent
+        formerName:
+          type: string
+          description: The name that the item had in this release; absent if it is
+            the requested one
         renamedFrom:
           type: string
-          description: "The item's previous name, which has the earlier releases;\
-            \ absent unless a rename created this release"
+          description: The item's previous name; absent unless a rename created this
+            release
         renamedTo:
           type: string
           description: "The item's next name, which has the later releases; absent\
@@ -11265,8 +11279,9 @@ components:
           description: Whether the webhook has a signing secret
         disabled:
           type: boolean
-          description: "Whether the receiver has responded with 410, so that it gets\
-            \ no requests until the webhook is retried or saved again"
+          description: "Whether the receiver has responded with 410 or the cluster\
+            \ was restored, so that it gets no requests until the webhook is retried\
+            \ or saved again"
         pending:
           type: integer
           format: int32
@@ -11555,6 +11570,7 @@ components:
           - revision-gone
           - namespace-not-empty
           - namespace-has-bridges
+          - namespace-not-filled
           - namespace-not-gone
           - items-violate-schema
           - membership-rejected
@@ -15070,13 +15086,14 @@ paths:
         required: true
         schema:
           type: string
-      - description: Includes only lower numbers. Pass `next` of the previous page
+      - description: Includes only the entries before this number. Pass `next` of
+          the previous page
         name: before
         in: query
         schema:
           type: integer
           format: int64
-          minimum: 1
+          minimum: -9223372036854775807
       - description: '`local` (default) reads this node''s state; `linearizable` includes
           every acknowledged write'
         name: consistency
@@ -15146,8 +15163,8 @@ paths:
         schema:
           type: string
       - description: "The harms that the change may do, separated by commas: `break`,\
-          \ `empty`, `delete`, `shared`, `secret` or `overwrite`. The change and the\
-          \ audit log record them"
+          \ `drop`, `empty`, `delete`, `shared`, `secret` or `overwrite`. The change\
+          \ and the audit log record them"
         name: allow
         in: query
         schema:
@@ -15317,8 +15334,8 @@ paths:
         schema:
           type: string
       - description: "The harms that the change may do, separated by commas: `break`,\
-          \ `empty`, `delete`, `shared`, `secret` or `overwrite`. The change and the\
-          \ audit log record them"
+          \ `drop`, `empty`, `delete`, `shared`, `secret` or `overwrite`. The change\
+          \ and the audit log record them"
         name: allow
         in: query
         schema:
@@ -15484,8 +15501,8 @@ paths:
           - rebase
           - publish
       - description: "The harms that the change may do, separated by commas: `break`,\
-          \ `empty`, `delete`, `shared`, `secret` or `overwrite`. The change and the\
-          \ audit log record them"
+          \ `drop`, `empty`, `delete`, `shared`, `secret` or `overwrite`. The change\
+          \ and the audit log record them"
         name: allow
         in: query
         schema:
@@ -15914,8 +15931,8 @@ paths:
           type: string
           pattern: .+
       - description: "The harms that the change may do, separated by commas: `break`,\
-          \ `empty`, `delete`, `shared`, `secret` or `overwrite`. The change and the\
-          \ audit log record them"
+          \ `drop`, `empty`, `delete`, `shared`, `secret` or `overwrite`. The change\
+          \ and the audit log record them"
         name: allow
         in: query
         schema:
@@ -16084,8 +16101,8 @@ paths:
           type: string
           pattern: .+
       - description: "The harms that the change may do, separated by commas: `break`,\
-          \ `empty`, `delete`, `shared`, `secret` or `overwrite`. The change and the\
-          \ audit log record them"
+          \ `drop`, `empty`, `delete`, `shared`, `secret` or `overwrite`. The change\
+          \ and the audit log record them"
         name: allow
         in: query
         schema:
@@ -16231,7 +16248,7 @@ paths:
           type: integer
           format: int64
           maximum: 2147483647
-          minimum: 1
+          minimum: -9223372036854775807
       - $ref: "#/components/parameters/MIN_REVISION"
       - $ref: "#/components/parameters/IF_NONE_MATCH"
       - $ref: "#/components/parameters/PREFER"
@@ -16301,8 +16318,8 @@ paths:
           type: string
           pattern: .+
       - description: "The harms that the change may do, separated by commas: `break`,\
-          \ `empty`, `delete`, `shared`, `secret` or `overwrite`. The change and the\
-          \ audit log record them"
+          \ `drop`, `empty`, `delete`, `shared`, `secret` or `overwrite`. The change\
+          \ and the audit log record them"
         name: allow
         in: query
         schema:
@@ -16412,7 +16429,7 @@ paths:
           type: integer
           format: int64
           maximum: 2147483647
-          minimum: 1
+          minimum: -9223372036854775807
       - $ref: "#/components/parameters/MIN_REVISION"
       - $ref: "#/components/parameters/IF_NONE_MATCH"
       - $ref: "#/components/parameters/PREFER"
@@ -16456,8 +16473,8 @@ paths:
         schema:
           type: string
       - description: "The harms that the change may do, separated by commas: `break`,\
-          \ `empty`, `delete`, `shared`, `secret` or `overwrite`. The change and the\
-          \ audit log record them"
+          \ `drop`, `empty`, `delete`, `shared`, `secret` or `overwrite`. The change\
+          \ and the audit log record them"
         name: allow
         in: query
         schema:
@@ -16971,8 +16988,8 @@ paths:
           type: string
           pattern: .+
       - description: "The harms that the change may do, separated by commas: `break`,\
-          \ `empty`, `delete`, `shared`, `secret` or `overwrite`. The change and the\
-          \ audit log record them"
+          \ `drop`, `empty`, `delete`, `shared`, `secret` or `overwrite`. The change\
+          \ and the audit log record them"
         name: allow
         in: query
         schema:
@@ -17179,8 +17196,8 @@ paths:
         in: query
         schema:
           type: integer
-          format: int32
-          minimum: 0
+          format: int64
+          minimum: -9223372036854775807
       - description: Includes a side-by-side diff in `rows`
         name: rows
         in: query
@@ -17274,8 +17291,8 @@ paths:
         in: query
         schema:
           type: integer
-          format: int32
-          minimum: 0
+          format: int64
+          minimum: -9223372036854775807
       - description: Includes a side-by-side diff in `rows`
         name: rows
         in: query
@@ -17286,8 +17303,8 @@ paths:
         in: query
         schema:
           type: integer
-          format: int32
-          minimum: 0
+          format: int64
+          minimum: -9223372036854775807
       - $ref: "#/components/parameters/MIN_REVISION"
       responses:
         "200":
@@ -17807,6 +17824,12 @@ paths:
         in: query
         schema:
           type: string
+      - description: "`true` masks the secret values, so that no reveal is audited.\
+          \ Requires `as=json`"
+        name: masked
+        in: query
+        schema:
+          type: boolean
       - description: "`true` leaves out the secrets that the caller may not reveal,\
           \ and lists them in `ignored`. They may override any value. Requires `as=json`"
         name: partial
@@ -18982,8 +19005,8 @@ paths:
           type: string
           pattern: .+
       - description: "The harms that the change may do, separated by commas: `break`,\
-          \ `empty`, `delete`, `shared`, `secret` or `overwrite`. The change and the\
-          \ audit log record them"
+          \ `drop`, `empty`, `delete`, `shared`, `secret` or `overwrite`. The change\
+          \ and the audit log record them"
         name: allow
         in: query
         schema:
@@ -19004,8 +19027,8 @@ paths:
         in: query
         schema:
           type: integer
-          format: int32
-          minimum: 1
+          format: int64
+          minimum: -9223372036854775807
       - $ref: "#/components/parameters/IF_MATCH"
       - $ref: "#/components/parameters/IF_ABSENT"
       - $ref: "#/components/parameters/FENCE"
@@ -19072,13 +19095,14 @@ paths:
         schema:
           type: string
           pattern: .+
-      - description: Includes only lower numbers. Pass `next` of the previous page
+      - description: Includes only the entries before this number. Pass `next` of
+          the previous page
         name: before
         in: query
         schema:
           type: integer
           format: int64
-          minimum: 1
+          minimum: -9223372036854775807
       - description: '`local` (default) reads this node''s state; `linearizable` includes
           every acknowledged write'
         name: consistency
@@ -19207,8 +19231,8 @@ paths:
         schema:
           type: string
       - description: "The harms that the change may do, separated by commas: `break`,\
-          \ `empty`, `delete`, `shared`, `secret` or `overwrite`. The change and the\
-          \ audit log record them"
+          \ `drop`, `empty`, `delete`, `shared`, `secret` or `overwrite`. The change\
+          \ and the audit log record them"
         name: allow
         in: query
         schema:
@@ -20202,8 +20226,8 @@ paths:
           type: string
           pattern: .+
       - description: "The harms that the change may do, separated by commas: `break`,\
-          \ `empty`, `delete`, `shared`, `secret` or `overwrite`. The change and the\
-          \ audit log record them"
+          \ `drop`, `empty`, `delete`, `shared`, `secret` or `overwrite`. The change\
+          \ and the audit log record them"
         name: allow
         in: query
         schema:
@@ -20566,8 +20590,8 @@ paths:
         schema:
           type: string
       - description: "The harms that the change may do, separated by commas: `break`,\
-          \ `empty`, `delete`, `shared`, `secret` or `overwrite`. The change and the\
-          \ audit log record them"
+          \ `drop`, `empty`, `delete`, `shared`, `secret` or `overwrite`. The change\
+          \ and the audit log record them"
         name: allow
         in: query
         schema:
@@ -20762,8 +20786,8 @@ paths:
           type: string
           pattern: .+
       - description: "The harms that the change may do, separated by commas: `break`,\
-          \ `empty`, `delete`, `shared`, `secret` or `overwrite`. The change and the\
-          \ audit log record them"
+          \ `drop`, `empty`, `delete`, `shared`, `secret` or `overwrite`. The change\
+          \ and the audit log record them"
         name: allow
         in: query
         schema:
@@ -20959,8 +20983,8 @@ paths:
           type: string
           pattern: .+
       - description: "The harms that the change may do, separated by commas: `break`,\
-          \ `empty`, `delete`, `shared`, `secret` or `overwrite`. The change and the\
-          \ audit log record them"
+          \ `drop`, `empty`, `delete`, `shared`, `secret` or `overwrite`. The change\
+          \ and the audit log record them"
         name: allow
         in: query
         schema:
@@ -21647,8 +21671,9 @@ paths:
     post:
       summary: "Rename an item or a folder, or preview that"
       description: "Moves the item and everything below its name in one transaction,\
-        \ with types, metadata and secrecy. It overwrites nothing. Each secret also\
-        \ requires `reveal` permission on its old name."
+        \ with types, metadata, secrecy, schemas and history. It rewrites the includes\
+        \ of those items, and overwrites nothing. Each secret also requires `reveal`\
+        \ permission on its old name."
       operationId: renameConfigs
       tags:
       - Configuration
@@ -21666,8 +21691,8 @@ paths:
           type: string
           pattern: .+
       - description: "The harms that the change may do, separated by commas: `break`,\
-          \ `empty`, `delete`, `shared`, `secret` or `overwrite`. The change and the\
-          \ audit log record them"
+          \ `drop`, `empty`, `delete`, `shared`, `secret` or `overwrite`. The change\
+          \ and the audit log record them"
         name: allow
         in: query
         schema:
@@ -22344,8 +22369,8 @@ paths:
         schema:
           type: string
       - description: "The harms that the change may do, separated by commas: `break`,\
-          \ `empty`, `delete`, `shared`, `secret` or `overwrite`. The change and the\
-          \ audit log record them"
+          \ `drop`, `empty`, `delete`, `shared`, `secret` or `overwrite`. The change\
+          \ and the audit log record them"
         name: allow
         in: query
         schema:
@@ -22555,8 +22580,8 @@ paths:
         schema:
           type: string
       - description: "The harms that the change may do, separated by commas: `break`,\
-          \ `empty`, `delete`, `shared`, `secret` or `overwrite`. The change and the\
-          \ audit log record them"
+          \ `drop`, `empty`, `delete`, `shared`, `secret` or `overwrite`. The change\
+          \ and the audit log record them"
         name: allow
         in: query
         schema:
@@ -22759,8 +22784,8 @@ paths:
           type: string
           pattern: .+
       - description: "The harms that the change may do, separated by commas: `break`,\
-          \ `empty`, `delete`, `shared`, `secret` or `overwrite`. The change and the\
-          \ audit log record them"
+          \ `drop`, `empty`, `delete`, `shared`, `secret` or `overwrite`. The change\
+          \ and the audit log record them"
         name: allow
         in: query
         schema:
@@ -22822,8 +22847,8 @@ paths:
         in: query
         schema:
           type: integer
-          format: int32
-          minimum: 1
+          format: int64
+          minimum: -9223372036854775807
       - description: '`ignore` accepts a change that fails requests on purpose; `judge`
           (default) halts it'
         name: requests
@@ -23018,8 +23043,8 @@ paths:
         schema:
           type: string
       - description: "The harms that the change may do, separated by commas: `break`,\
-          \ `empty`, `delete`, `shared`, `secret` or `overwrite`. The change and the\
-          \ audit log record them"
+          \ `drop`, `empty`, `delete`, `shared`, `secret` or `overwrite`. The change\
+          \ and the audit log record them"
         name: allow
         in: query
         schema:
@@ -23311,8 +23336,8 @@ paths:
         schema:
           type: string
       - description: "The harms that the change may do, separated by commas: `break`,\
-          \ `empty`, `delete`, `shared`, `secret` or `overwrite`. The change and the\
-          \ audit log record them"
+          \ `drop`, `empty`, `delete`, `shared`, `secret` or `overwrite`. The change\
+          \ and the audit log record them"
         name: allow
         in: query
         schema:
@@ -24647,7 +24672,7 @@ paths:
         schema:
           type: string
       - description: "`compact` returns each instance as an array of id, address,\
-          \ port, weight and zone. It omits instances taken out of traffic and is\
+          \ port, weight and zone. It omits critical and drained instances, and is\
           \ not paginated"
         name: form
         in: query
@@ -25813,8 +25838,8 @@ paths:
         schema:
           type: string
       - description: "The harms that the change may do, separated by commas: `break`,\
-          \ `empty`, `delete`, `shared`, `secret` or `overwrite`. The change and the\
-          \ audit log record them"
+          \ `drop`, `empty`, `delete`, `shared`, `secret` or `overwrite`. The change\
+          \ and the audit log record them"
         name: allow
         in: query
         schema:
@@ -25981,8 +26006,8 @@ paths:
         schema:
           type: string
       - description: "The harms that the change may do, separated by commas: `break`,\
-          \ `empty`, `delete`, `shared`, `secret` or `overwrite`. The change and the\
-          \ audit log record them"
+          \ `drop`, `empty`, `delete`, `shared`, `secret` or `overwrite`. The change\
+          \ and the audit log record them"
         name: allow
         in: query
         schema:
@@ -26046,8 +26071,8 @@ paths:
         schema:
           type: string
       - description: "The harms that the change may do, separated by commas: `break`,\
-          \ `empty`, `delete`, `shared`, `secret` or `overwrite`. The change and the\
-          \ audit log record them"
+          \ `drop`, `empty`, `delete`, `shared`, `secret` or `overwrite`. The change\
+          \ and the audit log record them"
         name: allow
         in: query
         schema:

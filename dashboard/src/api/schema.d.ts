@@ -1717,7 +1717,7 @@ export interface paths {
         put?: never;
         /**
          * Rename an item or a folder, or preview that
-         * @description Moves the item and everything below its name in one transaction, with types, metadata and secrecy. It overwrites nothing. Each secret also requires `reveal` permission on its old name.
+         * @description Moves the item and everything below its name in one transaction, with types, metadata, secrecy, schemas and history. It rewrites the includes of those items, and overwrites nothing. Each secret also requires `reveal` permission on its old name.
          */
         post: operations["renameConfigs"];
         delete?: never;
@@ -5068,7 +5068,7 @@ export interface components {
             name: string;
             /**
              * Format: int64
-             * @description The release's number in the item's history, starting at 1
+             * @description The release's number in the item's history, starting at 1. A release from before a rename has its negated revision if the new name uses its number too
              */
             release: number;
             /** @description The item's next name, which has the later releases; absent unless this release is the deletion of a rename */
@@ -5537,6 +5537,8 @@ export interface components {
             buildOnly?: boolean;
             /** @description The reason the content could not be applied; omit it to report success */
             failed?: string;
+            /** @description The failure is that the application could not start, for which the content may or may not be the cause. Requires `failed` */
+            failedStart?: boolean;
             /** @description The item's name */
             name: string;
             /** @description The content is valid, but the client has a higher source for a key that it changes. `failed` and `restart` take precedence */
@@ -6769,7 +6771,7 @@ export interface components {
              * @description The stable error code, for programs to match on
              * @enum {string}
              */
-            code: "invalid-percent-encoding" | "invalid-utf8" | "encoded-slash" | "dot-segment" | "empty-segment" | "path-parameters" | "invalid-character" | "invalid-path" | "invalid-name" | "invalid-target" | "uri-too-long" | "unknown-parameter" | "repeated-parameter" | "invalid-parameter" | "invalid-cursor" | "invalid-header" | "invalid-fence" | "fence-not-supported" | "invalid-etag" | "headers-too-large" | "wait-too-long" | "bad-request" | "malformed-request" | "invalid-content-length" | "ambiguous-length" | "invalid-json" | "unknown-field" | "invalid-field" | "missing-field" | "unsupported-media-type" | "unsupported-content-encoding" | "body-too-large" | "body-timeout" | "malformed-body" | "invalid-permits" | "invalid-members" | "invalid-content" | "schema-violation" | "invalid-schema" | "unsupported-format" | "inapplicable-change" | "invalid-archive" | "reference-cycle" | "unknown-include" | "unreadable-layer" | "effective-too-large" | "limit-exceeded" | "subtree-too-large" | "queue-full" | "too-many-contenders" | "too-many-ephemerals" | "too-many-instances" | "too-many-members" | "too-many-requests" | "too-many-searches" | "too-many-sessions" | "too-many-transfers" | "too-many-watchers" | "data-budget-exceeded" | "namespace-full" | "no-master-key" | "damaged-secret" | "token-needed" | "invalid-token" | "not-allowed" | "foreign-host" | "foreign-origin" | "built-in-role" | "role-in-use" | "last-administrator" | "wrong-password" | "invalid-signature" | "weak-password" | "no-password" | "too-many-sign-ins" | "too-many-tokens" | "not-found" | "unknown-namespace" | "unknown-item" | "unknown-application" | "unknown-release" | "unknown-property" | "unknown-schema" | "unknown-source" | "unknown-cluster-member" | "unknown-rollout" | "unknown-change-request" | "unknown-service" | "unknown-instance" | "unknown-subscriber" | "unknown-host" | "unknown-node" | "unknown-session" | "unknown-semaphore" | "unknown-member" | "unknown-token" | "unknown-user" | "unknown-role" | "unknown-bridge" | "unknown-webhook" | "unknown-delivery" | "queue-empty" | "method-not-allowed" | "revision-gone" | "namespace-not-empty" | "namespace-has-bridges" | "namespace-not-gone" | "items-violate-schema" | "membership-rejected" | "rollout-under-way" | "review-needed" | "canary-needed" | "harmful-change" | "frozen" | "base-moved" | "change-request-ended" | "change-request-changed" | "own-change-request" | "not-empty" | "no-parent" | "ephemeral-parent" | "protected-path" | "reserved-branch" | "no-lease" | "instance-taken-over" | "session-exists" | "not-acquired" | "not-held" | "claim-differs" | "in-use" | "counter-overflow" | "member-taken" | "members-differ" | "contention" | "incomplete-transfer" | "sync-failed" | "sync-blocked" | "already-exists" | "revision-conflict" | "version-conflict" | "stale-token" | "wrong-cluster" | "invalid-secret" | "revision-not-reached" | "check-incomplete" | "unavailable" | "internal-error";
+            code: "invalid-percent-encoding" | "invalid-utf8" | "encoded-slash" | "dot-segment" | "empty-segment" | "path-parameters" | "invalid-character" | "invalid-path" | "invalid-name" | "invalid-target" | "uri-too-long" | "unknown-parameter" | "repeated-parameter" | "invalid-parameter" | "invalid-cursor" | "invalid-header" | "invalid-fence" | "fence-not-supported" | "invalid-etag" | "headers-too-large" | "wait-too-long" | "bad-request" | "malformed-request" | "invalid-content-length" | "ambiguous-length" | "invalid-json" | "unknown-field" | "invalid-field" | "missing-field" | "unsupported-media-type" | "unsupported-content-encoding" | "body-too-large" | "body-timeout" | "malformed-body" | "invalid-permits" | "invalid-members" | "invalid-content" | "schema-violation" | "invalid-schema" | "unsupported-format" | "inapplicable-change" | "invalid-archive" | "reference-cycle" | "unknown-include" | "unreadable-layer" | "effective-too-large" | "limit-exceeded" | "subtree-too-large" | "queue-full" | "too-many-contenders" | "too-many-ephemerals" | "too-many-instances" | "too-many-members" | "too-many-requests" | "too-many-searches" | "too-many-sessions" | "too-many-transfers" | "too-many-watchers" | "data-budget-exceeded" | "namespace-full" | "no-master-key" | "damaged-secret" | "token-needed" | "invalid-token" | "not-allowed" | "foreign-host" | "foreign-origin" | "built-in-role" | "role-in-use" | "last-administrator" | "wrong-password" | "invalid-signature" | "weak-password" | "no-password" | "too-many-sign-ins" | "too-many-tokens" | "not-found" | "unknown-namespace" | "unknown-item" | "unknown-application" | "unknown-release" | "unknown-property" | "unknown-schema" | "unknown-source" | "unknown-cluster-member" | "unknown-rollout" | "unknown-change-request" | "unknown-service" | "unknown-instance" | "unknown-subscriber" | "unknown-host" | "unknown-node" | "unknown-session" | "unknown-semaphore" | "unknown-member" | "unknown-token" | "unknown-user" | "unknown-role" | "unknown-bridge" | "unknown-webhook" | "unknown-delivery" | "queue-empty" | "method-not-allowed" | "revision-gone" | "namespace-not-empty" | "namespace-has-bridges" | "namespace-not-filled" | "namespace-not-gone" | "items-violate-schema" | "membership-rejected" | "rollout-under-way" | "review-needed" | "canary-needed" | "harmful-change" | "frozen" | "base-moved" | "change-request-ended" | "change-request-changed" | "own-change-request" | "not-empty" | "no-parent" | "ephemeral-parent" | "protected-path" | "reserved-branch" | "no-lease" | "instance-taken-over" | "session-exists" | "not-acquired" | "not-held" | "claim-differs" | "in-use" | "counter-overflow" | "member-taken" | "members-differ" | "contention" | "incomplete-transfer" | "sync-failed" | "sync-blocked" | "already-exists" | "revision-conflict" | "version-conflict" | "stale-token" | "wrong-cluster" | "invalid-secret" | "revision-not-reached" | "check-incomplete" | "unavailable" | "internal-error";
             /** @description An explanation of this occurrence; the wording may change */
             detail: string;
             /**
@@ -7145,7 +7147,7 @@ export interface components {
             origin?: number;
             /**
              * Format: int64
-             * @description The release's number in the item's history, starting at 1
+             * @description The release's number in the item's history, starting at 1. A release from before a rename has its negated revision if the new name uses its number too
              */
             release: number;
             /**
@@ -7330,7 +7332,7 @@ export interface components {
             owner: string;
             /**
              * Format: int64
-             * @description The release's number in the item's history, starting at 1
+             * @description The release's number in the item's history, starting at 1. A release from before a rename has its negated revision if the new name uses its number too
              */
             release: number;
             /** @description The item's previous name; absent unless a rename created this release */
@@ -9398,7 +9400,7 @@ export interface components {
             next?: string;
         };
         WebhookInfo: {
-            /** @description Whether the receiver has responded with 410, so that it gets no requests until the webhook is retried or saved again */
+            /** @description Whether the receiver has responded with 410 or the cluster was restored, so that it gets no requests until the webhook is retried or saved again */
             disabled: boolean;
             /**
              * Format: int64
@@ -12105,7 +12107,7 @@ export interface operations {
     listChangeRequests: {
         parameters: {
             query?: {
-                /** @description Includes only lower numbers. Pass `next` of the previous page */
+                /** @description Includes only the entries before this number. Pass `next` of the previous page */
                 before?: number;
                 /** @description `local` (default) reads this node's state; `linearizable` includes every acknowledged write */
                 consistency?: "local" | "linearizable";
@@ -14595,7 +14597,7 @@ export interface operations {
     listReleases: {
         parameters: {
             query?: {
-                /** @description Includes only lower numbers. Pass `next` of the previous page */
+                /** @description Includes only the entries before this number. Pass `next` of the previous page */
                 before?: number;
                 /** @description `local` (default) reads this node's state; `linearizable` includes every acknowledged write */
                 consistency?: "local" | "linearizable";
@@ -18141,7 +18143,7 @@ export interface operations {
                 consistency?: "local" | "linearizable";
                 /** @description The `next` value of the previous page */
                 cursor?: string;
-                /** @description `compact` returns each instance as an array of id, address, port, weight and zone. It omits instances taken out of traffic and is not paginated */
+                /** @description `compact` returns each instance as an array of id, address, port, weight and zone. It omits critical and drained instances, and is not paginated */
                 form?: "compact";
                 /** @description Starts the stream after this revision */
                 from?: number;

@@ -18,6 +18,7 @@ import dev.muster.config.secret.Credentials;
 import dev.muster.outbound.OutboundHttp;
 import dev.muster.outbound.RemoteServer;
 import dev.muster.store.core.State;
+import jakarta.inject.Provider;
 import jakarta.inject.Singleton;
 import java.util.List;
 
@@ -26,9 +27,12 @@ import java.util.List;
 public class BridgeConnector implements BridgeJobs.Connector, FollowJob.Connector {
   private final Credentials credentials;
   private final OutboundHttp http;
-  private final KubernetesClients kubernetes;
 
-  BridgeConnector(Credentials credentials, OutboundHttp http, KubernetesClients kubernetes) {
+  /** Created at its first use, because it needs the store, whose leader jobs need this class. */
+  private final Provider<KubernetesClients> kubernetes;
+
+  BridgeConnector(
+      Credentials credentials, OutboundHttp http, Provider<KubernetesClients> kubernetes) {
     this.credentials = credentials;
     this.http = http;
     this.kubernetes = kubernetes;
@@ -46,7 +50,7 @@ public class BridgeConnector implements BridgeJobs.Connector, FollowJob.Connecto
       case EUREKA -> new EurekaRemote(server(settings, credential), settings);
       case NACOS -> new NacosRemote(server(settings, credential), credential, settings);
       case MUSTER -> new MusterRemote(server(settings, credential), settings.remoteNamespace());
-      case KUBERNETES -> kubernetes.registry(settings, credential);
+      case KUBERNETES -> kubernetes.get().registry(settings, credential);
     };
   }
 
