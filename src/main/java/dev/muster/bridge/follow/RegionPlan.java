@@ -7,6 +7,7 @@ import dev.muster.config.change.request.ChangePipeline;
 import dev.muster.config.change.source.PendingChange;
 import dev.muster.config.history.Origin;
 import dev.muster.store.core.State;
+import java.util.Set;
 
 /** The plan for another region's items, which keeps together the items of each of its changes. */
 final class RegionPlan extends FollowPlan {
@@ -62,7 +63,8 @@ final class RegionPlan extends FollowPlan {
       return false;
     }
     String reason = "It changed together with '" + other.get() + "', which is not followed.";
-    var waiting = steps().stream().map(Step::item).filter(change.items()::contains).findFirst();
+    Set<String> items = change.items();
+    var waiting = steps().stream().map(Step::item).filter(items::contains).findFirst();
     waiting.ifPresent(item -> report(new KeyProblem(item, reason)));
     return waiting.isPresent();
   }
