@@ -78,7 +78,7 @@ class ApplicationStatusTest extends AccessFixture {
     load("host-1", "");
     awaitStatus("till", "current", "host-1 i1 current");
 
-    as(admin).delete(base + "/configs/" + OWN).then().statusCode(200);
+    as(admin).delete(base + "/configs/" + OWN + "?allow=drop").then().statusCode(200);
     load("host-1", "");
     awaitStatus("till", "unknown", "host-1 i1 unknown");
 
