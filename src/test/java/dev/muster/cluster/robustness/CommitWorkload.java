@@ -50,6 +50,7 @@ final class CommitWorkload extends RoundWorkload {
   private final TestRepository repository;
   private final Path root;
   private GitDaemon daemon;
+  private String head;
 
   CommitWorkload(ClusterClient client, Path root) {
     super(client);
@@ -104,11 +105,15 @@ final class CommitWorkload extends RoundWorkload {
     read();
   }
 
-  /** Triggers a sync, and repeats that if the response does not have its result yet. */
+  /**
+   * Triggers a sync, and repeats that if the response does not have its result yet. The commits
+   * delete files of running applications on purpose.
+   */
   private Response sync(boolean reapplies) {
     return ClusterClient.await(
         "the sync ends",
-        () -> send("POST", "/source/sync?reapply=" + reapplies, null),
+        () ->
+            send("POST", "/source/sync?allow=drop&commit=" + head + "&reapply=" + reapplies, null),
         response -> !response.json().path("state").asText().equals("syncing"));
   }
 
@@ -116,12 +121,13 @@ final class CommitWorkload extends RoundWorkload {
     Map<String, String> before = commits.get(commits.size() - 1);
     commits.add(files);
     checker.committed(files.values());
-    repository.commit(
-        "Change",
-        FILES.stream()
-            .filter(file -> files.containsKey(file) || before.containsKey(file))
-            .flatMap(file -> Stream.of(file + ".yml", files.get(file)))
-            .toArray(String[]::new));
+    head =
+        repository.commit(
+            "Change",
+            FILES.stream()
+                .filter(file -> files.containsKey(file) || before.containsKey(file))
+                .flatMap(file -> Stream.of(file + ".yml", files.get(file)))
+                .toArray(String[]::new));
   }
 
   /**
