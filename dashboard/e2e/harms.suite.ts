@@ -111,11 +111,11 @@ test("a harmful value goes to review, and its reviewers see what was allowed", a
 });
 
 test("a request that has become harmful is published once that is allowed", async () => {
-  const { api, browser, page, dialog, go, read, run } = await setUp("later", {
+  const { api, put, browser, page, dialog, go, read, run } = await setUp("later", {
     "shared/db.yaml": DB,
-    "cart.yaml": CART,
   });
   await api("POST", "/change-requests", { changes: [{ item: "shared/db.yaml", delete: true }] });
+  await put("cart.yaml", CART);
   await run("cart");
   await go("/changes/1");
   await page.getByText("Applications: cart").waitFor();

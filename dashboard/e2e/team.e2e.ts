@@ -382,7 +382,7 @@ describe("a team that may see only its own application", () => {
       "Move to Git",
     );
     await production("PUT", "", { rollout: { steps: "none" } });
-    await production("PUT", "/source?allow=delete", { url: git.url, ref: "main" });
+    await production("PUT", "/source?allow=delete,drop", { url: git.url, ref: "main" });
     await expect
       .poll(() => production("GET", "/configs/application.yaml"))
       .toBe("log.level: info\n");

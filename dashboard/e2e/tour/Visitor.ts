@@ -12,6 +12,8 @@ function isExpected(response: Response): boolean {
   const { pathname, searchParams } = new URL(response.url());
   // A node runs only a few dry runs at a time, and the page repeats one that has to wait.
   if (response.status() === 429) return searchParams.has("dryRun");
+  // A dialog shows the harms for which its dry run is refused.
+  if (response.status() === 409) return searchParams.has("dryRun");
   const [, namespace, rest = ""] = /\/namespaces\/([^/]+)\/(.*)/.exec(pathname) ?? [];
   if (response.status() !== 404 || namespace === undefined) return false;
   // Pages ask whether these exist. Events also mention the deleted namespaces of earlier tests.

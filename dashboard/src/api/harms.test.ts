@@ -26,6 +26,15 @@ test("a dry run collects its refusals until it has a result", async () => {
   expect(send.mock.calls).toEqual([[undefined], ["break"], ["break,empty"]]);
 });
 
+test("an incomplete check is skipped with the harms that the server names", async () => {
+  const send = vi
+    .fn<(allow: string | undefined) => Promise<string>>()
+    .mockRejectedValueOnce(new ApiProblem(503, "check-incomplete", "", { allow: "break,drop" }))
+    .mockResolvedValue("plan");
+  await checkedDryRun(send);
+  expect(send.mock.calls).toEqual([[undefined], ["break,drop"]]);
+});
+
 test("a dry run fails if allowing does not help", async () => {
   const send = vi.fn(() => Promise.reject(INCOMPLETE));
   await expect(checkedDryRun(send)).rejects.toBe(INCOMPLETE);

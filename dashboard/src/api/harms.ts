@@ -26,7 +26,8 @@ export function verdictOf(problem: unknown, allowed?: Verdict): Verdict | undefi
   if (!(problem instanceof ApiProblem)) return undefined;
   const earlier = allowed?.harms ?? [];
   if (problem.code === CHECK_INCOMPLETE) {
-    const names = new Set([...(allowed?.allow.split(",") ?? []), "break"]);
+    const { allow: unchecked = "break" } = problem.body as { allow?: string };
+    const names = new Set([...(allowed?.allow.split(",") ?? []), ...unchecked.split(",")]);
     return { harms: earlier, incomplete: problem.message, allow: [...names].join(",") };
   }
   if (problem.code !== HARMFUL_CHANGE) return undefined;

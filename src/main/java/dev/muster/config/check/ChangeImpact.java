@@ -156,6 +156,7 @@ public final class ChangeImpact {
             ErrorCode.CHECK_INCOMPLETE,
             "Nothing was written, because the change could not be checked. %s To go on without that check, repeat the request with allow=%s, or the command with --allow %s."
                 .formatted(reason, allow, allow))
+        .with("allow", allow)
         .notDone();
   }
 }
