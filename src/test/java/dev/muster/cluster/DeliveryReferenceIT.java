@@ -1,5 +1,6 @@
 package dev.muster.cluster;
 
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -67,6 +68,8 @@ class DeliveryReferenceIT {
       cluster.nodes().getFirst().build(RollingUpgrade.jar("muster.release.jar"));
       cluster.start();
       Await.until("the first token works", () -> admin("PUT", SHOP, null).status() < 300);
+      // The leader deletes an empty service at a time of its own, which could be between two reads.
+      register(SHOP + "/services/stock/instances/permanent", 80).expect(201);
       for (int i = 0; i < 6; i++) {
         clients.add(new Client("client-" + i, APPLICATIONS.get(i % 2), i % 3 == 0));
       }
@@ -98,14 +101,7 @@ class DeliveryReferenceIT {
           case 3 -> admin("DELETE", rollout, null);
           case 4 -> admin("POST", rollout + "?promote=true", null);
           case 5, 6 -> pick(clients).grant(random.nextInt(3) > 0, random.nextInt(3) > 0);
-          case 7, 8 ->
-              admin(
-                  "PUT",
-                  instance,
-                  "{\"address\":\"127.0.0.1\",\"port\":%d,\"ephemeral\":false}"
-                      .formatted(80 + random.nextInt(2)),
-                  "Content-Type",
-                  "application/json");
+          case 7, 8 -> register(instance, 80 + random.nextInt(2));
           case 9 -> admin(random.nextBoolean() ? "PUT" : "DELETE", instance + "/drain", null);
           case 10 -> admin("DELETE", instance, null);
           case 11 -> admin("POST", "cluster/leader?to=" + pick(cluster.nodes()).name(), null);
@@ -116,6 +112,11 @@ class DeliveryReferenceIT {
         };
     assertTrue(response.status() != 400, response::toString);
     return "change " + kind + " of " + file + " got " + response.status();
+  }
+
+  private Response register(String instance, int port) throws IOException {
+    String body = "{\"address\":\"127.0.0.1\",\"port\":%d,\"ephemeral\":false}".formatted(port);
+    return admin("PUT", instance, body, "Content-Type", "application/json");
   }
 
   private Response admin(String method, String path, String body, String... headers)
@@ -195,7 +196,10 @@ class DeliveryReferenceIT {
         assertTrue(polls < 20, () -> name + " in " + step + " has " + held + " not " + expected);
         park();
         // Far less than the poll's own timeout, which would hide a missed wake-up.
-        Response response = parked.get(20, TimeUnit.SECONDS);
+        Response response =
+            assertDoesNotThrow(
+                () -> parked.get(20, TimeUnit.SECONDS),
+                () -> name + " in " + step + " has " + held + " not " + expected);
         parked = null;
         Map<String, String> before = Map.copyOf(held);
         apply(response, held, versions);
