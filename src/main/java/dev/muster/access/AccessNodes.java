@@ -49,6 +49,7 @@ public final class AccessNodes {
         || !accessAttributes(one).equals(accessAttributes(other))
         // A token that was created and deleted in between may have opened a long poll.
         || one.stat().childrenRevision() != other.stat().childrenRevision()
+        || wasChangedBack(one, other)
         || !one.children().keySet().equals(other.children().keySet())) {
       return false;
     }
@@ -58,6 +59,13 @@ public final class AccessNodes {
       }
     }
     return true;
+  }
+
+  /** A right that was granted and revoked in between may have opened a long poll. */
+  private static boolean wasChangedBack(Node one, Node other) {
+    return one.attributes().equals(other.attributes())
+        && (one.stat().version() != other.stat().version()
+            || one.stat().attributesVersion() != other.stat().attributesVersion());
   }
 
   private static PSortedMap<String, String> accessAttributes(Node node) {
