@@ -151,7 +151,8 @@ final class CommitWorkload extends RoundWorkload {
     String expected =
         switch (ending) {
           case PROMOTE, ROLL_BACK -> {
-            send("POST", rollout + "?promote=true", null).expect(200, 404);
+            // A deleted file may have found its first reader since the rollout began.
+            send("POST", rollout + "?promote=true&allow=drop", null).expect(200, 404);
             yield "published";
           }
           case AUTOMATIC_STEP -> {

@@ -94,8 +94,8 @@ class RobustnessIT {
         forAll(RobustnessIT::assertCheckerCanFail);
       } catch (Exception | AssertionError failure) {
         throw new AssertionError(
-            "seed %d, faults %s, histories and logs in %s"
-                .formatted(Soak.SEED, nemesis.notes(), logs.toAbsolutePath()),
+            "seed %d, faults %s, histories and logs in %s: %s"
+                .formatted(Soak.SEED, nemesis.notes(), logs.toAbsolutePath(), failure),
             failure);
       } finally {
         workloads.forEach(CheckedWorkload::close);
