@@ -109,11 +109,15 @@ final class SecureCluster {
 
   /** Returns a new token that may read and register in a namespace. */
   String createToken(String namespace) {
+    return createToken(namespace, "read", "register");
+  }
+
+  String createToken(String namespace, String... verbs) {
     send(
         "PUT",
         "access/roles/" + namespace,
-        "{\"grants\":[{\"verbs\":[\"read\",\"register\"],\"on\":\"/namespaces/%s\"}]}"
-            .formatted(namespace));
+        "{\"grants\":[{\"verbs\":[\"%s\"],\"on\":\"/namespaces/%s\"}]}"
+            .formatted(String.join("\",\"", verbs), namespace));
     String request = "{\"name\":\"%1$s\",\"roles\":[\"%1$s\"]}".formatted(namespace);
     return send("POST", "access/tokens", request).path("token").asText();
   }
