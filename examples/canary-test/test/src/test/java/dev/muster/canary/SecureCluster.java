@@ -15,6 +15,7 @@ import java.security.KeyStore;
 import java.security.cert.CertificateFactory;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Base64;
 import java.util.List;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLContext;
@@ -94,6 +95,7 @@ final class SecureCluster {
             "muster.data.dir=" + servers.directory.resolve("data-" + index),
             "muster.access.tokens-on-loopback=true",
             "muster.access.first-token=" + ADMIN_TOKEN,
+            "muster.secrets.keys=test:" + Base64.getEncoder().encodeToString(new byte[32]),
             "muster.zookeeper.enabled=false",
             "muster.nacos.enabled=false"));
   }
