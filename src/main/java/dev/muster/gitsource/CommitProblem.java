@@ -1,7 +1,7 @@
 package dev.muster.gitsource;
 
 import dev.muster.config.DisplayText;
-import dev.muster.config.application.ChangeAnalysis.Failure;
+import dev.muster.config.check.Verdict.Failure;
 import dev.muster.config.change.Blocker;
 import dev.muster.error.ErrorCode;
 import dev.muster.error.MusterException;

@@ -4,7 +4,7 @@ import dev.muster.audit.AuditOutbox;
 import dev.muster.audit.AuditedOperation;
 import dev.muster.config.DisplayText;
 import dev.muster.config.WriteResult;
-import dev.muster.config.application.ChangeAnalysis;
+import dev.muster.config.application.CandidateApplications;
 import dev.muster.config.change.Blocker;
 import dev.muster.config.change.ChangeSet;
 import dev.muster.config.change.ItemVersion;
@@ -12,6 +12,7 @@ import dev.muster.config.change.Plan;
 import dev.muster.config.change.PlanReaders;
 import dev.muster.config.change.Planner;
 import dev.muster.config.check.ChangeImpact;
+import dev.muster.config.check.Regressions;
 import dev.muster.config.effective.Preview;
 import dev.muster.config.effective.layer.LayerName;
 import dev.muster.config.harm.Refusal;
@@ -199,14 +200,14 @@ final class LabelSync {
       return;
     }
     Set<String> edited = edits.stream().map(Preview.Edit::item).collect(Collectors.toSet());
-    ChangeAnalysis analysis = ChangeAnalysis.of(state, namespace, edits);
+    Regressions regressions = Regressions.of(state, namespace, edits);
     CommitProblem.requireNone(
-        analysis.regressions().stream()
+        regressions.found().stream()
             .map(regression -> CommitProblem.of(regression, edited, secretItems))
             .toList());
-    if (!analysis.isComplete()) {
+    if (!regressions.isComplete()) {
       throw new SyncException(
-          "Nothing was published. " + ChangeAnalysis.INCOMPLETE, List.of(), false);
+          "Nothing was published. " + CandidateApplications.INCOMPLETE, List.of(), false);
     }
     var planned = plan.changedSteps().stream().map(PlanReaders::edit).toList();
     requireNoBreak(new ChangeImpact(state, namespace, planned, secrets, ChangeImpact.Terms.PLAIN));
@@ -224,7 +225,7 @@ final class LabelSync {
       Refusal.throwUnlessAllowed(findings, Set.of(), CommitHarms.Reader.STORED);
     } catch (MusterException refusal) {
       List<RefusedHarm> harms = Refusal.harmsOf(refusal);
-      String cause = harms.isEmpty() ? ChangeAnalysis.INCOMPLETE : harms.get(0).detail();
+      String cause = harms.isEmpty() ? CandidateApplications.INCOMPLETE : harms.get(0).detail();
       throw new SyncException("Nothing was published. " + cause, List.of(), false);
     }
   }

@@ -3,19 +3,19 @@ package dev.muster.config.application;
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import dev.muster.config.effective.layer.ClientSpec;
-import dev.muster.config.effective.search.Footprint;
 import dev.muster.config.item.Configs;
 import dev.muster.store.core.Node;
 import dev.muster.store.core.State;
 import dev.muster.store.memory.Heap;
 import dev.muster.store.namespace.NamespaceNodes;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
-import java.util.SortedMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -27,34 +27,29 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>The index is derived data: it follows from the items, the {@link ObservedRead}s and the
  * registered services, so all nodes agree on it. A write does not touch it. The next use derives a
- * new index from an earlier one, and scans only the applications that the writes in between affect.
+ * new index from the latest one, and scans only the applications that the writes in between affect.
  *
  * <p>The entry {@value LayerName#DEFAULTS} stands for any application without items of its own.
  */
 public final class ApplicationIndex {
   /**
-   * Concurrent requests use slightly different states, and each needs an index that is no newer.
+   * The latest index, by the identity of the node with the namespace's settings. A change to the
+   * settings can affect every application, and so starts anew. The values are soft, because an
+   * index keeps the items of its state in memory, even after they have been replaced.
    */
-  private static final int RETAINED_MAX = 8;
-
-  /**
-   * The latest indexes, newest first, by the identity of the node with the namespace's settings. A
-   * change to the settings can affect every application, and so starts anew.
-   */
-  private static final Cache<Node, List<ApplicationIndex>> CACHE =
+  private static final Cache<Node, ApplicationIndex> LATEST =
       Caffeine.newBuilder()
           .executor(Runnable::run)
           .weakKeys()
+          .softValues()
           .maximumWeight(Heap.APPLICATION_INDEX_BYTES)
-          .weigher((Node settings, List<ApplicationIndex> indexes) -> indexes.get(0).bytes())
+          .weigher((Node settings, ApplicationIndex index) -> index.data.bytes())
           .build();
 
   private final IndexUpdate.Result data;
-  private final SortedMap<String, IndexedApplication> entries;
 
   private ApplicationIndex(IndexUpdate.Result data) {
     this.data = data;
-    this.entries = data.applications();
   }
 
   /** Returns the index of a committed state. May parse items, so call it on a worker. */
@@ -64,43 +59,22 @@ public final class ApplicationIndex {
     if (settings == null) {
       return build(state, namespace);
     }
-    IndexUpdate update = new IndexUpdate(state, namespace);
-    ApplicationIndex[] found = new ApplicationIndex[1];
     // Callers wait for each other, because they would all scan the same applications.
-    CACHE
+    return LATEST
         .asMap()
         .compute(
             settings,
-            (key, cached) -> {
-              List<ApplicationIndex> indexes = cached == null ? List.of() : cached;
-              ApplicationIndex base =
-                  indexes.stream()
-                      .filter(at -> update.canStartFrom(at.data))
-                      .findFirst()
-                      .orElse(null);
-              found[0] = base == null ? build(state, namespace) : base.updated(update);
-              return found[0] == base ? cached : with(indexes, found[0]);
-            });
-    return found[0];
-  }
-
-  private static List<ApplicationIndex> with(
-      List<ApplicationIndex> indexes, ApplicationIndex added) {
-    return Stream.concat(
-            Stream.of(added), indexes.stream().filter(at -> at.revision() != added.revision()))
-        .sorted(Comparator.comparingLong(ApplicationIndex::revision).reversed())
-        .limit(RETAINED_MAX)
-        .toList();
+            (key, latest) -> latest == null ? build(state, namespace) : latest.at(state, namespace));
   }
 
   /** Builds an index from nothing, without the cache. */
   static ApplicationIndex build(State state, String namespace) {
-    return new ApplicationIndex(new IndexUpdate(state, namespace).from(null));
+    return new ApplicationIndex(IndexUpdate.of(state, namespace, null));
   }
 
-  /** Returns the index of a later state without caching it, as a preview needs. */
-  ApplicationIndex updated(IndexUpdate update) {
-    IndexUpdate.Result next = update.from(data);
+  /** Returns the index of another state without caching it, as a preview needs. */
+  ApplicationIndex at(State state, String namespace) {
+    IndexUpdate.Result next = IndexUpdate.of(state, namespace, data);
     return next == data ? this : new ApplicationIndex(next);
   }
 
@@ -110,21 +84,21 @@ public final class ApplicationIndex {
   }
 
   private Stream<IndexedApplication> listed() {
-    return entries.values().stream().filter(ApplicationIndex::isListed);
+    return entries().filter(ApplicationIndex::isListed);
   }
 
   /** Returns whether a name is that of one of the {@link #applications}. */
   public boolean lists(String name) {
-    return isListed(entries.get(name));
+    return isListed(entry(name));
   }
 
   private static boolean isListed(@Nullable IndexedApplication entry) {
-    return entry != null && (entry.readsRevision() > 0 || !entry.application().items().isEmpty());
+    return entry != null && (entry.hasReads() || !entry.application().items().isEmpty());
   }
 
   /** Returns one of the {@link #applications}, a registered service or the defaults; else null. */
   public @Nullable Application find(String name) {
-    IndexedApplication entry = entries.get(name);
+    IndexedApplication entry = entry(name);
     return entry == null ? null : entry.application();
   }
 
@@ -143,7 +117,7 @@ public final class ApplicationIndex {
    * with the client's profiles count.
    */
   public ClientSpec withOwnRules(ClientSpec client) {
-    IndexedApplication entry = entries.get(client.app());
+    IndexedApplication entry = entry(client.app());
     if (entry == null) {
       return client;
     }
@@ -156,7 +130,7 @@ public final class ApplicationIndex {
 
   /** Returns the applications that read an item, and those whose files a limit left unknown. */
   public Set<String> readers(String item) {
-    return affectedBy(Footprint.ofItems(List.of(item)))
+    return affectedBy(List.of(item))
         .filter(entry -> entry.reads(item))
         .map(IndexedApplication::name)
         .collect(Collectors.toCollection(TreeSet::new));
@@ -169,21 +143,25 @@ public final class ApplicationIndex {
     return readers;
   }
 
-  /** Returns the entries that read an item of a write, or would if it existed, sorted by name. */
-  Stream<IndexedApplication> affectedBy(Footprint write) {
-    return data.scanned().affectedBy(write).stream()
-        .flatMap(name -> Stream.ofNullable(entries.get(name)));
+  /** Returns the entries that read one of some items, or would if it existed. */
+  Stream<IndexedApplication> affectedBy(Collection<String> items) {
+    return entries(items.stream().flatMap(data.readers()::dependingOn).distinct());
+  }
+
+  /** Returns the entries that read a secret, sorted by name. */
+  Stream<IndexedApplication> withSecrets() {
+    return entries(data.withSecrets().stream());
   }
 
   /** Returns the names of the services that have instances. */
   public Set<String> registered() {
-    return data.registered();
+    return data.inputs().registered();
   }
 
   /** Returns whether a limit has left out an application or some of its files. */
   public boolean isTruncated() {
     return data.lacksApplications()
-        || entries.values().stream().anyMatch(entry -> entry.footprint() == null);
+        || !entries().allMatch(IndexedApplication::isComplete);
   }
 
   /** Returns whether the namespace has more applications than the index holds. */
@@ -191,16 +169,37 @@ public final class ApplicationIndex {
     return data.lacksApplications();
   }
 
-  SortedMap<String, IndexedApplication> entries() {
-    return entries;
+  /** Returns all entries, sorted by name. */
+  Stream<IndexedApplication> entries() {
+    return entries(data.scanned().keySet().stream());
   }
 
-  private long revision() {
-    return data.itemsRevision();
+  private Stream<IndexedApplication> entries(Stream<String> names) {
+    return names.map(this::entry).filter(Objects::nonNull);
   }
 
-  /** Estimates the memory of this index. The earlier ones share most of it. */
-  int bytes() {
-    return data.scanned().bytes();
+  @Nullable IndexedApplication entry(String name) {
+    IndexedApplication entry = data.scanned().get(name);
+    return entry == null || isLibrary(entry.application()) ? null : entry;
+  }
+
+  /**
+   * Returns whether a name only stands for files that other applications include, import or
+   * request, as {@code db} does for {@code db.yaml}.
+   */
+  private boolean isLibrary(Application owner) {
+    return !owner.items().isEmpty()
+        && !data.names().recorded().contains(owner.name())
+        && owner.items().stream().allMatch(item -> isBorrowed(item, owner));
+  }
+
+  /** Applications that include each other do not borrow, so both of them stay. */
+  private boolean isBorrowed(String item, Application owner) {
+    return data.readers()
+        .dependingOn(item)
+        .filter(name -> !name.equals(owner.name()) && !item.startsWith(name + "-"))
+        .map(name -> Objects.requireNonNull(data.scanned().get(name)).application())
+        .anyMatch(reader ->
+            reader.files().contains(item) && Collections.disjoint(owner.files(), reader.items()));
   }
 }

@@ -8,12 +8,21 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableSet;
 import java.util.Objects;
 import java.util.Set;
+import java.util.SortedMap;
 import java.util.SortedSet;
+import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.pcollections.HashTreePMap;
+import org.pcollections.PMap;
 import org.pcollections.PSortedMap;
+import org.pcollections.PSortedSet;
+import org.pcollections.TreePMap;
+import org.pcollections.TreePSet;
 
 /**
  * Assigns the files that are named like layers to applications.
@@ -21,15 +30,19 @@ import org.pcollections.PSortedMap;
  * <p>The name {@code till-gateway.yml} is ambiguous. Applications that have registered or read
  * their configuration settle it. For the others, only the names of the files are left to go by.
  *
- * @param files the items that {@link #mayNameApplication}, and whether each holds data, such as a
- *     JSON list, instead of properties
+ * <p>A file's <i>stem</i> is the longest name that its application can have: {@code till-gateway}
+ * here. Its application depends only on the names that the stem starts with. So a new file concerns
+ * only its <i>family</i>: {@code till} and the names that start with {@code till-}.
+ *
+ * @param files the files of each stem, and whether each holds data, such as a JSON list, instead of
+ *     properties
  * @param recorded the applications that have registered or read their configuration
  * @param sharedProfiles the profiles of the namespace's defaults
  */
 public record ApplicationNames(
     RepositoryLayout layout,
-    PSortedMap<String, Boolean> files,
-    Set<String> recorded,
+    PSortedMap<String, PMap<String, Boolean>> files,
+    PSortedSet<String> recorded,
     List<String> sharedProfiles) {
   /**
    * Distinguishes {@code cart-prod.yml} from {@code cart-service.yml} if the other items give no
@@ -63,26 +76,93 @@ public record ApplicationNames(
         && !split(name, Set.of(), Set.of()).equals(name.base());
   }
 
-  /** Returns whether a path within a repository could be a layer of a particular application. */
-  static boolean mayNameApplication(String path) {
-    LayerName name = LayerName.parse(path);
-    return name != null && name.isInPlace() && (isAmbiguous(name) || !name.folder().isEmpty());
+  static ApplicationNames empty(RepositoryLayout layout) {
+    return new ApplicationNames(layout, TreePMap.empty(), TreePSet.empty(), List.of());
   }
 
-  /** Returns the sorted items of each application that has any. */
-  Map<String, List<String>> ownItems() {
+  /** Returns an item's stem, or null if it cannot be a layer of a particular application. */
+  @Nullable String stemOf(String item) {
+    LayerName name = LayerName.parse(layout.pathOf(item));
+    if (name == null || !name.isInPlace()) {
+      return null;
+    }
+    return isAmbiguous(name) ? name.base() : name.folder().isEmpty() ? null : name.folder();
+  }
+
+  PMap<String, Boolean> filesOf(String stem) {
+    return files.getOrDefault(stem, HashTreePMap.empty());
+  }
+
+  /** Returns these names with a file, or without it if {@code isData} is null. */
+  ApplicationNames withFile(String stem, String item, @Nullable Boolean isData) {
+    PMap<String, Boolean> old = filesOf(stem);
+    PMap<String, Boolean> own = isData == null ? old.minus(item) : old.plus(item, isData);
+    return new ApplicationNames(
+        layout, own.isEmpty() ? files.minus(stem) : files.plus(stem, own), recorded, sharedProfiles);
+  }
+
+  ApplicationNames withRecorded(String name, boolean isRecorded) {
+    return new ApplicationNames(
+        layout, files, isRecorded ? recorded.plus(name) : recorded.minus(name), sharedProfiles);
+  }
+
+  ApplicationNames withSharedProfiles(List<String> profiles) {
+    return new ApplicationNames(layout, files, recorded, profiles);
+  }
+
+  /**
+   * Returns the name of a stem's family: its shortest part before a dash that may be an
+   * application, or else the stem itself.
+   */
+  String familyOf(String stem) {
+    for (int dash = stem.indexOf('-', 1); dash > 0; dash = stem.indexOf('-', dash + 1)) {
+      String app = stem.substring(0, dash);
+      if (recorded.contains(app)
+          || files.containsKey(app)
+          || Stream.concat(USUAL_PROFILES.stream(), sharedProfiles.stream())
+              .anyMatch(profile -> files.containsKey(app + "-" + profile))) {
+        return app;
+      }
+    }
+    return stem;
+  }
+
+  /** Returns all applications with their sorted items. */
+  SortedMap<String, List<String>> applications() {
+    return assign(files.keySet(), recorded);
+  }
+
+  /** Returns the applications of one family with their sorted items. */
+  SortedMap<String, List<String>> applicationsOf(String family) {
+    return assign(members(files.navigableKeySet(), family), members(recorded, family));
+  }
+
+  private static Set<String> members(NavigableSet<String> names, String family) {
+    // A dot sorts directly after a dash.
+    Set<String> members = new HashSet<>(names.subSet(family + "-", family + "."));
+    if (names.contains(family)) {
+      members.add(family);
+    }
+    return members;
+  }
+
+  private SortedMap<String, List<String>> assign(Set<String> stems, Set<String> recordedNames) {
     List<File> sorted = new ArrayList<>();
-    files.forEach((item, isData) ->
-        sorted.add(
-            new File(item, Objects.requireNonNull(LayerName.parse(layout.pathOf(item))), isData)));
+    for (String stem : stems) {
+      filesOf(stem)
+          .forEach((item, isData) ->
+              sorted.add(
+                  new File(item, Objects.requireNonNull(LayerName.parse(layout.pathOf(item))), isData)));
+    }
     // Unambiguous and short names come first, because they help to split the longer ones.
     sorted.sort(
-        Comparator.comparingInt(file -> isAmbiguous(file.name) ? file.name.base().length() : 0));
+        Comparator.<File>comparingInt(file -> isAmbiguous(file.name) ? file.name.base().length() : 0)
+            .thenComparing(File::item));
 
     // order-service-prod.yml implies an application order-service, not a profile of order.
-    Set<String> known = new HashSet<>(recorded);
+    Set<String> known = new HashSet<>(recordedNames);
     for (File file : sorted) {
-      String app = split(file.name, recorded, Set.of());
+      String app = split(file.name, recordedNames, Set.of());
       if (isAmbiguous(file.name) && !app.equals(file.name.base())) {
         known.add(app);
       }
@@ -97,8 +177,11 @@ public record ApplicationNames(
         items.computeIfAbsent(app, first -> new TreeSet<>()).add(file.item);
       }
     }
-    return items.entrySet().stream()
-        .collect(Collectors.toMap(Map.Entry::getKey, app -> List.copyOf(app.getValue())));
+    SortedMap<String, List<String>> applications = new TreeMap<>();
+    recordedNames.forEach(app -> applications.put(app, List.of()));
+    items.forEach((app, own) -> applications.put(app, List.copyOf(own)));
+    applications.remove(LayerName.DEFAULTS);
+    return applications;
   }
 
   private static boolean isAmbiguous(LayerName name) {

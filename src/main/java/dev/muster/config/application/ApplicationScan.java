@@ -8,7 +8,6 @@ import dev.muster.config.effective.layer.RepositoryLayout;
 import dev.muster.config.effective.layer.Viewer;
 import dev.muster.config.effective.search.ActiveProfiles;
 import dev.muster.config.effective.search.Folders;
-import dev.muster.config.effective.search.Footprint;
 import dev.muster.config.effective.search.LayerSearch;
 import dev.muster.config.effective.search.Variant;
 import dev.muster.config.item.Configs;
@@ -16,6 +15,7 @@ import dev.muster.config.item.Content;
 import dev.muster.store.core.Node;
 import dev.muster.store.core.State;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
@@ -46,7 +46,6 @@ final class ApplicationScan implements Viewer {
   private final Set<Outline> outlines = new LinkedHashSet<>();
   private final Set<String> files = new TreeSet<>();
   private final Set<String> absentFiles = new TreeSet<>();
-  private final SortedSet<String> consulted = new TreeSet<>();
   private final SortedSet<String> profiles = new TreeSet<>();
   private final Set<SortedMap<String, String>> labelSets = new LinkedHashSet<>();
   private ProfileParents parents = ProfileParents.NONE;
@@ -63,16 +62,12 @@ final class ApplicationScan implements Viewer {
     this.budget = budget;
   }
 
-  /**
-   * Scans the application.
-   *
-   * @param ownItems the items that are named after it
-   * @param reads the parent of its {@link ObservedRead}s, if it has any
-   */
-  IndexedApplication run(List<String> ownItems, @Nullable Node reads) {
+  /** Scans the application, given the items that are named after it. */
+  IndexedApplication run(List<String> ownItems) {
+    Collection<Node> reads = ObservedRead.nodesOf(state, namespace, name);
     List<ClientSpec> requests = new ArrayList<>();
     Set<String> readDirectly = new HashSet<>();
-    for (Node node : reads == null ? List.<Node>of() : reads.children().values()) {
+    for (Node node : reads) {
       ObservedRead read = ObservedRead.decode(namespace, node);
       if (read instanceof ObservedRead.Effective effective) {
         requests.add(effective.client());
@@ -120,13 +115,12 @@ final class ApplicationScan implements Viewer {
         List.copyOf(requests),
         parents,
         List.copyOf(labelSets),
-        consulted.stream().filter(item -> !files.contains(item)).toList(),
         hasFailed || outlines.stream().anyMatch(Outline::dependsOnValues)
             ? List.of()
             : List.copyOf(outlines),
-        reads == null ? 0 : reads.stat().subtreeRevision(),
+        !reads.isEmpty(),
         hasSecret,
-        budget.hasRefused() ? null : Footprint.ofSearch(stems));
+        budget.hasRefused() ? Set.of(ReaderIndex.ANY_ITEM) : ReaderIndex.stems(stems.stream()));
   }
 
   private void addOwn(ClientSpec client, String item) {
@@ -142,7 +136,6 @@ final class ApplicationScan implements Viewer {
   /** Returns whether the files have Spring's keys, and Spring could read one of the own items. */
   private boolean looksLikeSpring(ClientSpec plain, List<String> ownItems) {
     search(plain);
-    consulted.addAll(files);
     files.clear();
     absentFiles.clear();
     return outlines.stream().anyMatch(Outline::hasSpringKey)
@@ -237,7 +230,6 @@ final class ApplicationScan implements Viewer {
     LayerName layer = LayerName.parse(item);
     String profile = layer == null || !Configs.isItem(node) ? null : layer.profileAfter(base);
     if (profile != null) {
-      consulted.add(item);
       if (!profile.isEmpty()) {
         profiles.add(profile);
       }

@@ -1,21 +1,18 @@
 package dev.muster.config.application;
 
+import static java.util.function.Predicate.not;
+
+import dev.muster.store.namespace.Segments;
+import dev.muster.config.ChangedChildren;
 import dev.muster.config.NodeCache;
 import dev.muster.config.effective.layer.ClientSpec;
 import dev.muster.config.effective.layer.EffectiveLimits;
 import dev.muster.config.effective.layer.LayerName;
 import dev.muster.config.effective.layer.RepositoryLayout;
-import dev.muster.config.effective.search.Folders;
-import dev.muster.config.effective.search.Footprint;
-import dev.muster.config.item.Configs;
 import dev.muster.store.core.Node;
 import dev.muster.store.core.State;
 import dev.muster.store.namespace.NamespaceNodes;
-import dev.muster.store.namespace.Segments;
-import java.util.ArrayList;
-import java.util.Collection;
 import java.util.Collections;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -23,35 +20,52 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.pcollections.PSortedMap;
+import org.pcollections.PSortedSet;
 import org.pcollections.TreePMap;
+import org.pcollections.TreePSet;
 
-/** Brings the data of an {@link ApplicationIndex} from an earlier state to a later one. */
+/**
+ * Brings the data of an {@link ApplicationIndex} from one state to another, which may be older or
+ * newer. It scans only the applications that the differences concern. Single-use.
+ */
 final class IndexUpdate {
+  /** The parts of a state that an index follows from. */
+  record Inputs(@Nullable Node items, @Nullable Node reads, Set<String> registered) {
+    private static final Inputs NONE = new Inputs(null, null, Set.of());
+
+    /** Compares the nodes by identity, because their {@code equals} walks the subtree. */
+    private boolean isSameAs(Inputs other) {
+      return items == other.items && reads == other.reads && registered.equals(other.registered);
+    }
+  }
+
   /**
-   * The index's data. It refers to no node of the tree, so it keeps no replaced content in memory.
+   * The index's data.
    *
-   * @param itemsRevision the last revision that changed an item
-   * @param readsRevision the last revision that changed an {@link ObservedRead}
-   * @param ownItems the result of {@code names}
-   * @param scanned every name that could be an application
-   * @param applications those that are: {@code scanned} without the {@link #libraries}
+   * @param scanned every name that could be an application, and the defaults
+   * @param withSecrets those of them that read a secret
+   * @param bytes an estimate of the memory of {@code scanned}
    */
   record Result(
-      long itemsRevision,
-      long readsRevision,
-      Set<String> registered,
+      Inputs inputs,
       ApplicationNames names,
-      Map<String, List<String>> ownItems,
-      ScannedApplications scanned,
-      SortedMap<String, IndexedApplication> applications,
-      boolean lacksApplications) {}
-
-  /** With more changed items, scanning an application costs less than comparing outlines. */
-  private static final int COMPARED_ITEMS_MAX = 64;
+      PSortedMap<String, IndexedApplication> scanned,
+      ReaderIndex<String> readers,
+      PSortedSet<String> withSecrets,
+      boolean lacksApplications,
+      int bytes) {
+    /** Returns data that lacks every application, so that an update assigns all files. */
+    private static Result empty(RepositoryLayout layout) {
+      var names = ApplicationNames.empty(layout);
+      return new Result(
+          Inputs.NONE, names, TreePMap.empty(), ReaderIndex.empty(), TreePSet.empty(), true, 0);
+    }
+  }
 
   private static final int CACHED_NAMESPACES_MAX = 64;
 
@@ -61,21 +75,46 @@ final class IndexUpdate {
 
   private final State state;
   private final String namespace;
-  private final long itemsRevision;
-  private final long readsRevision;
-  private final Set<String> registered;
+  private final Result base;
   private final WorkBudget budget = new WorkBudget();
 
-  /** The items that were created, changed or deleted since the earlier state. */
-  private final List<String> changed = new ArrayList<>();
+  /** The applications that must be scanned again, even if they keep their own items. */
+  private final SortedSet<String> stale = new TreeSet<>();
 
-  IndexUpdate(State state, String namespace) {
+  /** The stems and recorded names that have come or gone, or whose files have. */
+  private final Set<String> changedStems = new HashSet<>();
+
+  private ApplicationNames names;
+  private PSortedMap<String, IndexedApplication> scanned;
+  private ReaderIndex<String> readers;
+  private PSortedSet<String> withSecrets;
+  private int bytes;
+
+  private IndexUpdate(State state, String namespace, Result base) {
     this.state = state;
     this.namespace = namespace;
-    itemsRevision = subtreeRevision(state.tree().find(NamespaceNodes.configs(namespace)));
-    readsRevision = subtreeRevision(state.tree().find(ObservedRead.path(namespace)));
+    this.base = base;
+    this.names = base.names;
+    this.scanned = base.scanned;
+    this.readers = base.readers;
+    this.withSecrets = base.withSecrets;
+    this.bytes = base.bytes;
+  }
+
+  /** Returns the data of a state, which is the other state's object if nothing differs. */
+  static Result of(State state, String namespace, @Nullable Result other) {
     Node services = state.tree().find(NamespaceNodes.services(namespace));
-    registered = services == null ? Set.of() : REGISTERED.get(services);
+    var inputs =
+        new Inputs(
+            state.tree().find(NamespaceNodes.configs(namespace)),
+            state.tree().find(ObservedRead.path(namespace)),
+            services == null ? Set.of() : REGISTERED.get(services));
+    if (other != null && other.inputs.isSameAs(inputs)) {
+      return other;
+    }
+    RepositoryLayout layout = RepositoryLayout.of(state, namespace);
+    Result base = other != null && other.names.layout().equals(layout) ? other : Result.empty(layout);
+    return new IndexUpdate(state, namespace, base).to(inputs);
   }
 
   private static Set<String> withInstances(Node services) {
@@ -85,219 +124,139 @@ final class IndexUpdate {
         .collect(Collectors.toUnmodifiableSet());
   }
 
-  /** Revisions reveal only later changes to the items, so the earlier data must not be newer. */
-  boolean canStartFrom(Result earlier) {
-    return earlier.itemsRevision <= itemsRevision;
-  }
+  private Result to(Inputs inputs) {
+    ItemWrite.between(base.inputs.items, inputs.items, Integer.MAX_VALUE).forEach(this::follow);
+    followRecords(base.inputs, inputs);
+    readers.dependingOn(ReaderIndex.ANY_ITEM).forEach(stale::add); // A limit has ended their scans.
 
-  /** Returns the new data, or the same object if nothing has changed. Call it once. */
-  Result from(@Nullable Result earlier) {
-    boolean hasSameReaders =
-        earlier != null
-            && earlier.readsRevision == readsRevision
-            && earlier.registered.equals(registered);
-    if (earlier != null && hasSameReaders && earlier.itemsRevision == itemsRevision) {
-      return earlier;
-    }
-    RepositoryLayout layout = RepositoryLayout.of(state, namespace);
-    Result base = earlier != null && earlier.names.layout().equals(layout) ? earlier : null;
-    findChanges(base);
-    ScannedApplications scanned = base == null ? ScannedApplications.EMPTY : base.scanned;
-    Set<String> affected = scanned.affectedBy(Footprint.ofItems(changed));
     // The defaults come first, because their profiles help to tell the other files apart.
-    scanned = rescan(scanned, LayerName.DEFAULTS, List.of(), affected, layout);
-    affected.remove(LayerName.DEFAULTS);
-    var names =
-        new ApplicationNames(
-            layout,
-            namingFiles(base, layout),
-            base != null && hasSameReaders ? base.names.recorded() : recorded(),
-            Objects.requireNonNull(scanned.byName().get(LayerName.DEFAULTS))
-                .application()
-                .profiles());
-    boolean hasSameNames = base != null && base.names.equals(names);
-    Map<String, List<String>> ownItems =
-        base != null && hasSameNames ? base.ownItems : names.ownItems();
-
-    // After an edit of existing files, which is the usual case, only their readers are visited.
-    Set<String> visited = affected;
-    boolean lacksApplications = base != null && base.lacksApplications;
-    if (!hasSameNames || !hasSameReaders) {
-      SortedSet<String> all = new TreeSet<>(names.recorded());
-      all.addAll(ownItems.keySet());
-      all.remove(LayerName.DEFAULTS);
-      lacksApplications = all.size() > EffectiveLimits.APPLICATIONS_MAX;
-      while (all.size() > EffectiveLimits.APPLICATIONS_MAX) {
-        all.removeLast();
+    if (stale.remove(LayerName.DEFAULTS) || scanned.isEmpty()) {
+      scan(LayerName.DEFAULTS, List.of());
+      names = names.withSharedProfiles(entry(LayerName.DEFAULTS).application().profiles());
+    }
+    SortedMap<String, List<String>> assigned = new TreeMap<>();
+    boolean lacksApplications = assignFiles(assigned);
+    assigned.forEach((name, items) -> {
+      if (!scanned.containsKey(name) || !entry(name).application().items().equals(items)) {
+        stale.add(name);
       }
-      for (String name : scanned.byName().keySet()) {
-        scanned =
-            all.contains(name) || name.equals(LayerName.DEFAULTS)
-                ? scanned
-                : scanned.with(name, null);
-      }
-      visited = all;
+    });
+    for (String name : stale) {
+      List<String> items = assigned.get(name);
+      scan(name, items == null ? entry(name).application().items() : items);
     }
-    for (String name : visited) {
-      scanned = rescan(scanned, name, ownItems.getOrDefault(name, List.of()), affected, layout);
-    }
-    PSortedMap<String, IndexedApplication> entries = scanned.byName();
-    return new Result(
-        itemsRevision,
-        readsRevision,
-        registered,
-        base != null && hasSameNames ? base.names : names,
-        ownItems,
-        scanned,
-        base != null && hasSameNames && scanned == base.scanned
-            ? base.applications
-            : entries.minusAll(libraries(entries.values(), names.recorded())),
-        lacksApplications);
+    return new Result(inputs, names, scanned, readers, withSecrets, lacksApplications, bytes);
   }
 
-  /** Returns the applications that have registered, or have read their configuration. */
-  private Set<String> recorded() {
-    Set<String> names = new HashSet<>(registered);
-    state
-        .tree()
-        .children(ObservedRead.path(namespace))
-        .forEach((segment, node) -> {
-          if (!node.children().isEmpty()) {
-            names.add(Segments.decode(segment));
-          }
-        });
-    return names;
-  }
-
-  /** Scans an application, unless nothing that its entry depends on has changed. */
-  private ScannedApplications rescan(
-      ScannedApplications scanned,
-      String name,
-      List<String> ownItems,
-      Set<String> affected,
-      RepositoryLayout layout) {
-    IndexedApplication old = scanned.byName().get(name);
-    Node own = state.tree().children(ObservedRead.path(namespace)).get(Segments.encode(name));
-    Node reads = own == null || own.children().isEmpty() ? null : own;
-    if (old != null
-        && (!affected.contains(name) || hasOnlyNewValues(old))
-        && old.application().items().equals(ownItems)
-        && old.readsRevision() == subtreeRevision(reads)) {
-      return scanned;
-    }
-    IndexedApplication entry =
-        new ApplicationScan(state, namespace, layout, name, budget).run(ownItems, reads);
-    return entry.equals(old) ? scanned : scanned.with(name, entry);
-  }
-
-  /** Returns whether every change that may affect an entry has kept the item's outline. */
-  private boolean hasOnlyNewValues(IndexedApplication entry) {
-    if (changed.size() > COMPARED_ITEMS_MAX) {
-      return false;
-    }
-    for (String item : changed) {
-      List<Outline> outlines =
-          entry.outlines().stream().filter(outline -> outline.item().equals(item)).toList();
-      Node node = outlines.isEmpty() ? null : Configs.find(state, namespace, item);
-      if (node == null
-          ? entry.mayBeAffectedBy(Footprint.ofItems(List.of(item)))
-          : outlines.stream()
-              .anyMatch(old -> !old.equals(budget.outline(old.isSpring(), item, node)))) {
-        return false;
+  /** Notes the readers that a write affects, and whether it may change a file's application. */
+  private void follow(ItemWrite write) {
+    String item = write.item();
+    Node node = write.after();
+    readers
+        .dependingOn(item)
+        .filter(name -> node == null || !hasOnlyNewValues(entry(name), item, node))
+        .forEach(stale::add);
+    String stem = names.stemOf(item);
+    if (stem != null) {
+      Boolean isData = node == null ? null : isData(item, node);
+      if (!Objects.equals(isData, names.filesOf(stem).get(item))) {
+        names = names.withFile(stem, item, isData);
+        changedStems.add(stem);
       }
     }
-    return entry.footprint() != null;
   }
 
-  private void findChanges(@Nullable Result base) {
-    if (base != null && base.itemsRevision == itemsRevision) {
-      return;
-    }
-    Node root = state.tree().find(NamespaceNodes.configs(namespace));
-    boolean mayHaveDeletions =
-        root == null || findWrites(root, "", base == null ? 0 : base.itemsRevision);
-    if (base != null && mayHaveDeletions) {
-      // A deleted item leaves no trace in the tree, and matters only if the index knows it.
-      Set<String> known = new HashSet<>(base.names.files().keySet());
-      for (IndexedApplication entry : base.scanned.byName().values()) {
-        known.addAll(entry.application().files());
-        known.addAll(entry.unread());
-      }
-      Folders folders = new Folders(state, namespace);
-      known.stream()
-          .filter(item -> Configs.asItem(folders.find(item)) == null)
-          .forEach(changed::add);
-    }
+  /** Returns whether an application has parsed an item, and its new version has the same outline. */
+  private boolean hasOnlyNewValues(IndexedApplication entry, String item, Node node) {
+    List<Outline> outlines =
+        entry.outlines().stream().filter(outline -> outline.item().equals(item)).toList();
+    return !outlines.isEmpty()
+        && outlines.stream().allMatch(old -> old.equals(budget.outline(old.isSpring(), item, node)));
   }
 
-  /** Adds the nodes that were written after a revision. Returns whether any came or went. */
-  private boolean findWrites(Node folder, String prefix, long after) {
-    boolean hasOtherChildren = folder.stat().childrenRevision() > after;
-    for (Map.Entry<String, Node> child : folder.children().entrySet()) {
-      Node node = child.getValue();
-      if (node.stat().subtreeRevision() > after) {
-        String name = prefix + child.getKey();
-        if (node.stat().modifiedRevision() > after) {
-          changed.add(name);
-        }
-        hasOtherChildren |= findWrites(node, name + "/", after);
-      }
-    }
-    return hasOtherChildren;
-  }
-
-  /** Returns {@link ApplicationNames#files}, which is the same object if it has not changed. */
-  private PSortedMap<String, Boolean> namingFiles(@Nullable Result base, RepositoryLayout layout) {
-    PSortedMap<String, Boolean> files = base == null ? TreePMap.empty() : base.names.files();
+  private boolean isData(String item, Node node) {
     ClientSpec rules = ClientSpec.of(namespace, LayerName.DEFAULTS, List.of());
-    Folders folders = new Folders(state, namespace);
-    for (String item : changed) {
-      Node node = Configs.asItem(folders.find(item));
-      if (node == null) {
-        files = files.minus(item);
-      } else if (ApplicationNames.mayNameApplication(layout.pathOf(item))) {
-        Boolean isData =
-            LayerName.extensionOf(item).equals("json")
-                && budget.read(rules, item, node).error() != null;
-        files = isData.equals(files.get(item)) ? files : files.plus(item, isData);
+    return LayerName.extensionOf(item).equals("json")
+        && budget.read(rules, item, node).error() != null;
+  }
+
+  /** Notes the applications whose reads differ, and those that have come or gone as services. */
+  private void followRecords(Inputs before, Inputs after) {
+    Set<String> changed = new HashSet<>();
+    ChangedChildren.between(children(before.reads), children(after.reads))
+        .forEach(segment -> changed.add(Segments.decode(segment)));
+    changed.stream().filter(scanned::containsKey).forEach(stale::add);
+    if (!before.registered.equals(after.registered)) {
+      before.registered.stream().filter(not(after.registered::contains)).forEach(changed::add);
+      after.registered.stream().filter(not(before.registered::contains)).forEach(changed::add);
+    }
+    for (String name : changed) {
+      boolean isRecorded =
+          after.registered.contains(name)
+              || !ObservedRead.nodesOf(state, namespace, name).isEmpty();
+      if (isRecorded != names.recorded().contains(name)) {
+        names = names.withRecorded(name, isRecorded);
+        changedStems.add(name);
       }
     }
-    return files;
+  }
+
+  private static Map<String, Node> children(@Nullable Node node) {
+    return node == null ? Map.of() : node.children();
   }
 
   /**
-   * Returns the names that only stand for files which other applications include, import or
-   * request, such as {@code db} for {@code db.yaml}. Applications that include each other both
-   * stay.
+   * Adds the applications whose own items may have changed, and removes the entries of the names
+   * that are no applications any more. Returns whether the limit has left any application out.
    */
-  private static List<String> libraries(Collection<IndexedApplication> all, Set<String> recorded) {
-    Map<String, Application> owners = new HashMap<>();
-    for (IndexedApplication entry : all) {
-      if (!recorded.contains(entry.name())) {
-        entry.application().items().forEach(item -> owners.put(item, entry.application()));
-      }
+  private boolean assignFiles(SortedMap<String, List<String>> assigned) {
+    Set<String> earlier = new HashSet<>();
+    boolean concernsAll =
+        base.lacksApplications || !names.sharedProfiles().equals(base.names.sharedProfiles());
+    for (String family : concernsAll ? Set.<String>of() : changedFamilies()) {
+      earlier.addAll(base.names.applicationsOf(family).keySet());
+      assigned.putAll(names.applicationsOf(family));
     }
-    Set<String> borrowed = new HashSet<>();
-    for (IndexedApplication entry : all) {
-      Application reader = entry.application();
-      for (String file : reader.files()) {
-        Application owner = owners.get(file);
-        if (owner != null
-            && owner != reader
-            && !file.startsWith(reader.name() + "-")
-            && Collections.disjoint(owner.files(), reader.items())) {
-          borrowed.add(file);
-        }
-      }
+    if (concernsAll || scanned.size() + assigned.size() > EffectiveLimits.APPLICATIONS_MAX) {
+      earlier.addAll(scanned.minus(LayerName.DEFAULTS).keySet());
+      assigned.putAll(names.applications());
     }
-    return borrowed.stream()
-        .map(file -> Objects.requireNonNull(owners.get(file)))
-        .filter(owner -> borrowed.containsAll(owner.items()))
-        .map(Application::name)
-        .toList();
+    boolean lacksApplications = assigned.size() > EffectiveLimits.APPLICATIONS_MAX;
+    while (assigned.size() > EffectiveLimits.APPLICATIONS_MAX) {
+      assigned.pollLastEntry();
+    }
+    earlier.stream().filter(not(assigned::containsKey)).forEach(this::remove);
+    return lacksApplications;
   }
 
-  private static long subtreeRevision(@Nullable Node node) {
-    return node == null ? 0 : node.stat().subtreeRevision();
+  /** Of a stem's families before and after, the one with the shorter name contains the other. */
+  private Set<String> changedFamilies() {
+    return changedStems.stream()
+        .map(stem -> Collections.min(List.of(base.names.familyOf(stem), names.familyOf(stem))))
+        .collect(Collectors.toSet());
+  }
+
+  private void scan(String name, List<String> ownItems) {
+    IndexedApplication entry =
+        new ApplicationScan(state, namespace, names.layout(), name, budget).run(ownItems);
+    IndexedApplication old = scanned.get(name);
+    if (!entry.equals(old)) {
+      scanned = scanned.plus(name, entry);
+      readers = readers.with(name, entry.stems());
+      withSecrets = entry.hasSecret() ? withSecrets.plus(name) : withSecrets.minus(name);
+      bytes += entry.bytes() - (old == null ? 0 : old.bytes());
+    }
+  }
+
+  private void remove(String name) {
+    bytes -= entry(name).bytes();
+    scanned = scanned.minus(name);
+    readers = readers.with(name, Set.of());
+    withSecrets = withSecrets.minus(name);
+    stale.remove(name);
+  }
+
+  private IndexedApplication entry(String name) {
+    return Objects.requireNonNull(scanned.get(name));
   }
 }

@@ -2,7 +2,6 @@ package dev.muster.config.application;
 
 import dev.muster.config.application.Application.Loader;
 import dev.muster.config.effective.layer.ClientSpec;
-import dev.muster.config.effective.search.Footprint;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.LinkedHashSet;
@@ -10,7 +9,6 @@ import java.util.List;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /**
  * An entry of the {@link ApplicationIndex}.
@@ -18,32 +16,31 @@ import org.jspecify.annotations.Nullable;
  * @param requests the configurations that its processes read, or else the one that it presumably
  *     reads
  * @param labelSets the labels that select a variant or a document of its files
- * @param unread the existing items that it does not read, but whose names or keys its scan used
  * @param outlines those of the items that its scan parsed; empty if their values mattered too
- * @param readsRevision the revision of its {@link ObservedRead}s, or 0 if it has none
+ * @param hasReads whether it has any {@link ObservedRead}
  * @param hasSecret whether a file is a secret, whose includes the index cannot see
- * @param footprint null if a limit ended the scan, so that the application may read any item
+ * @param stems its key in the {@link ReaderIndex}
  */
-record IndexedApplication(
+public record IndexedApplication(
     Application application,
     List<ClientSpec> requests,
     ProfileParents parents,
     List<SortedMap<String, String>> labelSets,
-    List<String> unread,
     List<Outline> outlines,
-    long readsRevision,
+    boolean hasReads,
     boolean hasSecret,
-    @Nullable Footprint footprint) {
-  String name() {
+    Set<String> stems) {
+  public String name() {
     return application.name();
   }
 
-  boolean mayBeAffectedBy(Footprint write) {
-    return footprint == null || footprint.overlaps(write);
+  /** Returns false if a limit has ended the scan, so that the application may read any item. */
+  boolean isComplete() {
+    return !stems.contains(ReaderIndex.ANY_ITEM);
   }
 
   boolean reads(String item) {
-    return footprint == null || Collections.binarySearch(application.files(), item) >= 0;
+    return !isComplete() || Collections.binarySearch(application.files(), item) >= 0;
   }
 
   /** Returns the application with the profiles, labels and items that it has after a change too. */
@@ -62,11 +59,10 @@ record IndexedApplication(
         rules.requests,
         later.parents,
         Stream.concat(labelSets.stream(), later.labelSets.stream()).distinct().toList(),
-        unread,
         outlines,
-        readsRevision,
+        hasReads,
         hasSecret || later.hasSecret,
-        later.footprint == null ? null : footprint);
+        later.isComplete() ? stems : later.stems);
   }
 
   private static List<String> union(List<String> first, List<String> second) {
@@ -76,11 +72,16 @@ record IndexedApplication(
   /**
    * Returns each request without a profile, with each profile and its parents, and as it was made.
    */
-  List<ClientSpec> clients() {
+  public List<ClientSpec> clients() {
     return clients(requests, application.profiles()).stream()
         .map(this::withParents)
         .distinct()
         .toList();
+  }
+
+  /** Returns each of the {@link #clients} without labels, and with each of the label sets. */
+  public List<ClientSpec> configurations() {
+    return clients().stream().flatMap(client -> labelled(client, labelSets).stream()).toList();
   }
 
   /** Adds the parent profiles, unless a process has shown that it requests none. */
@@ -110,7 +111,7 @@ record IndexedApplication(
   int bytes() {
     return 1_000
         + 400 * (requests.size() + labelSets.size())
-        + 100 * (application.files().size() + application.items().size() + unread.size())
+        + 100 * (application.files().size() + application.items().size() + stems.size())
         + 100 * application.absentFiles().size()
         + 200 * outlines.size()
         + 60 * (application.profiles().size() + parents.byProfile().size());

@@ -92,7 +92,8 @@ public final class WorkBudget {
     }
   }
 
-  void merged(ConfigSize size) {
+  /** Counts the properties and characters that have been merged. */
+  public void merged(ConfigSize size) {
     unitsLeft -= size.properties() + size.chars() / RESOLVED_CHARS_PER_UNIT;
   }
 }

@@ -15,6 +15,10 @@ final class EmptiedItems {
   private EmptiedItems() {}
 
   static List<HarmFinding> in(Plan plan) {
+    // A stored request no longer shows whether an edit was partial. It was judged when it opened.
+    if (plan.changeSet().request() != 0) {
+      return List.of();
+    }
     List<String> items =
         plan.changedSteps().stream().filter(step -> empties(plan, step)).map(Step::item).toList();
     String summary = "The change would replace the content of {items} with nothing.";

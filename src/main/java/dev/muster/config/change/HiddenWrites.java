@@ -1,7 +1,7 @@
 package dev.muster.config.change;
 
-import dev.muster.config.RejectedWriteException;
 import dev.muster.config.WriteResult.Rejected;
+import dev.muster.config.RejectedWriteException;
 import dev.muster.config.change.Plan.Step;
 import dev.muster.config.effective.layer.LayerName;
 import dev.muster.config.effective.parse.ParsedItem;
@@ -13,13 +13,15 @@ import dev.muster.error.ErrorCode;
 import dev.muster.format.Property;
 import dev.muster.store.core.Node;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import org.jspecify.annotations.Nullable;
+import java.util.SequencedMap;
 
 /**
- * Refuses a new {@code cart.yaml} that sets a key in vain, because {@code cart.yml} exists and
- * wins. A copy with the same values is the first step in changing an extension, and passes.
+ * Refuses a new {@code cart.yaml} that can have no effect, because {@code cart.yml} exists, has all
+ * of its keys and wins. A copy with the same values is the first step in changing an extension, and
+ * passes.
  */
 final class HiddenWrites {
   private HiddenWrites() {}
@@ -29,14 +31,43 @@ final class HiddenWrites {
     Map<String, Step> steps = new HashMap<>();
     plan.steps().forEach(step -> steps.put(step.item(), step));
     for (Step step : plan.steps()) {
-      for (String winner : winnersOver(plan, step)) {
+      SequencedMap<String, ParsedItem> winners = new LinkedHashMap<>();
+      for (String winner : winnersOver(plan, step).reversed()) {
         ItemVersion next = steps.containsKey(winner) ? steps.get(winner).after() : null;
         Node node =
             steps.containsKey(winner)
                 ? (next == null ? null : next.toNode())
                 : Configs.find(plan.state(), plan.namespace(), winner);
-        checkPair(step, winner, node);
+        // Secrets are not compared, because the result would confirm a guess of their values.
+        if (node != null && !Content.of(node).isEncrypted()) {
+          winners.put(winner, ParsedItemCache.SHARED.peekOrParse(winner, node));
+        }
       }
+      if (!winners.isEmpty() && step.after() != null && !step.after().content().isEncrypted()) {
+        check(step.item(), step.after().content(), winners);
+      }
+    }
+  }
+
+  /** Checks a new item against the files that win over it, highest precedence first. */
+  private static void check(String item, Content content, SequencedMap<String, ParsedItem> winners) {
+    String overriding = null;
+    for (Section section : ParsedItemCache.SHARED.parse(item, content).sections()) {
+      Map<String, Property> visible = new HashMap<>(section.properties());
+      for (var winner : winners.entrySet()) {
+        for (var hiding : winner.getValue().propertiesUnder(section.condition()).entrySet()) {
+          Property hidden = visible.remove(hiding.getKey());
+          if (hidden != null && !hidden.value().equals(hiding.getValue().value())) {
+            overriding = winner.getKey();
+          }
+        }
+      }
+      if (!visible.isEmpty() || !section.includes().isEmpty()) {
+        return;
+      }
+    }
+    if (overriding != null) {
+      throw refusal(item, overriding);
     }
   }
 
@@ -49,33 +80,10 @@ final class HiddenWrites {
             .toList();
   }
 
-  private static void checkPair(Step step, String winner, @Nullable Node node) {
-    // Secrets are not compared, because the result would confirm a guess of their values.
-    if (node == null || Content.of(node).isEncrypted() || step.after() == null) {
-      return;
-    }
-    Content content = step.after().content();
-    if (content.isEncrypted()) {
-      return;
-    }
-    ParsedItem winning = ParsedItemCache.SHARED.peekOrParse(winner, node);
-    for (Section section : ParsedItemCache.SHARED.parse(step.item(), content).sections()) {
-      Map<String, Property> hiding = winning.propertiesUnder(section.condition());
-      section
-          .properties()
-          .forEach((key, property) -> {
-            Property other = hiding.get(key);
-            if (other != null && !other.value().equals(property.value())) {
-              throw refusal(step.item(), winner);
-            }
-          });
-    }
-  }
-
   private static RejectedWriteException refusal(String item, String winner) {
     return new Rejected(
             ErrorCode.INAPPLICABLE_CHANGE,
-            "Item '%s' would set a key without effect, because '%s' has that key too and takes precedence. Edit that item instead, or rename it."
+            "Item '%s' would have no effect: it sets a key, but '%s' has that key too and takes precedence. Edit that item instead, or rename it."
                 .formatted(item, winner),
             Map.of("item", item))
         .toException();

@@ -56,6 +56,21 @@ public final class ItemEdits {
         validation);
   }
 
+  /** Marks an edit as {@linkplain ItemEdit#isPartial partial}: its author has named the keys. */
+  public static ItemEdit partial(ItemEdit edit) {
+    return new ItemEdit() {
+      @Override
+      public @Nullable ItemVersion apply(CurrentItem current) {
+        return edit.apply(current);
+      }
+
+      @Override
+      public boolean isPartial() {
+        return true;
+      }
+    };
+  }
+
   /** Updates only the metadata, except for the secret flag. */
   static ItemEdit setMetadata(MetadataChange change) {
     return new MetadataUpdate(change);

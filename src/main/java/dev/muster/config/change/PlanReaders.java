@@ -1,7 +1,7 @@
 package dev.muster.config.change;
 
 import dev.muster.config.application.ApplicationIndex;
-import dev.muster.config.application.ChangeAnalysis;
+import dev.muster.config.application.CandidateApplications;
 import dev.muster.config.check.ChangeImpact;
 import dev.muster.config.effective.Preview;
 import dev.muster.config.harm.Harm;
@@ -84,13 +84,13 @@ public final class PlanReaders {
   public static AffectedApplications of(Plan plan) {
     List<Preview.Edit> edits = new ArrayList<>(plan.impact().edits());
     plan.invalidItems().forEach(item -> edits.add(emptied(item)));
-    ChangeAnalysis analysis =
+    CandidateApplications candidates =
         plan.invalidItems().isEmpty()
             ? plan.impact().applications()
-            : ChangeAnalysis.of(plan.state(), plan.namespace(), edits);
-    Map<String, Set<String>> readers = analysis.readers();
-    Set<String> registered = new TreeSet<>(analysis.registered());
-    registered.retainAll(names(readers));
+            : CandidateApplications.of(plan.state(), plan.namespace(), edits);
+    Map<String, Set<String>> readers = candidates.readers();
+    Set<String> registered = names(readers);
+    registered.retainAll(candidates.registered());
     return new AffectedApplications(readers, registered);
   }
 
@@ -108,7 +108,7 @@ public final class PlanReaders {
     }
     Map<String, Set<String>> readers = ApplicationIndex.of(state, namespace).readers(present);
     if (!absent.isEmpty()) {
-      readers.putAll(ChangeAnalysis.of(state, namespace, absent).readers());
+      readers.putAll(CandidateApplications.of(state, namespace, absent).readers());
     }
     return readers;
   }

@@ -4,7 +4,7 @@ import dev.muster.config.RejectedWriteException;
 import dev.muster.config.WriteResult.Rejected;
 import dev.muster.config.application.Application;
 import dev.muster.config.application.ApplicationIndex;
-import dev.muster.config.application.ChangeAnalysis;
+import dev.muster.config.application.CandidateApplications;
 import dev.muster.config.effective.Preview;
 import dev.muster.config.history.Lineage;
 import dev.muster.config.history.LostHistories;
@@ -248,7 +248,7 @@ public final class Rollback {
       }
     });
     lost.forEach(item -> edits.add(PlanReaders.touched(state, namespace, item)));
-    return ChangeAnalysis.of(state, namespace, edits).readers();
+    return CandidateApplications.of(state, namespace, edits).readers();
   }
 
   /**

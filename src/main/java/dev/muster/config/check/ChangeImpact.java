@@ -1,6 +1,6 @@
 package dev.muster.config.check;
 
-import dev.muster.config.application.ChangeAnalysis;
+import dev.muster.config.application.CandidateApplications;
 import dev.muster.config.application.PreviewedChange;
 import dev.muster.config.application.process.Processes;
 import dev.muster.config.effective.Preview;
@@ -17,6 +17,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -26,6 +27,11 @@ import org.jspecify.annotations.Nullable;
  * What a change does to the readers of its items. The harms, the warnings and the plan all take it
  * from here, and each part is computed when the first of them needs it. Its cost follows those
  * readers, and not the size of the namespace. For one worker at a time.
+ *
+ * <p>It finds the readers through {@link RunningReads} and {@link CandidateApplications}, and makes a {@link
+ * Comparison} of each one's configuration. {@link ReaderCheck} turns those into harms, and {@link
+ * ShownValues} into the keys of the plan and of the warnings. They differ only in what they may
+ * know of a secret.
  */
 public final class ChangeImpact {
   final State state;
@@ -34,7 +40,7 @@ public final class ChangeImpact {
   private final Secrets secrets;
   private final Terms terms;
   private @Nullable PreviewedChange preview;
-  private @Nullable ChangeAnalysis applications;
+  private @Nullable CandidateApplications applications;
   private @Nullable RunningReads reads;
   private @Nullable Verdict onRunning;
   private @Nullable Verdict onStopped;
@@ -68,12 +74,17 @@ public final class ChangeImpact {
     return edits;
   }
 
-  /** Returns the applications that the namespace knows, with their values, but without secrets. */
-  public ChangeAnalysis applications() {
+  /** Returns the known applications that the change may affect, running or not. */
+  public CandidateApplications applications() {
     if (applications == null) {
-      applications = new ChangeAnalysis(preview());
+      applications = new CandidateApplications(preview());
     }
     return applications;
+  }
+
+  /** Returns the values that change, for a caller who may reveal some items. */
+  public ShownValues values(Predicate<String> mayReveal) {
+    return new ShownValues(preview(), secrets, mayReveal);
   }
 
   /** Returns the harms that only the loading of configurations can find in this change. */

@@ -1,14 +1,12 @@
 package dev.muster.config.check;
 
 import dev.muster.config.application.process.ProcessIndex;
-import dev.muster.config.effective.layer.ClientSpec;
 import dev.muster.config.harm.Harm;
 import dev.muster.config.harm.HarmFinding;
 import dev.muster.config.harm.SyncedFolder;
 import dev.muster.config.item.ConfigPages;
 import dev.muster.store.core.State;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -27,20 +25,12 @@ final class Drops {
     this.deleted = deleted;
   }
 
-  /**
-   * Notes a configuration if a deleted file has given it a value that is different now. The files
-   * that it included or activated count as a part of that file.
-   */
-  void add(ClientSpec client, Load before, Load after) {
-    if (Collections.disjoint(before.items, deleted) || before.failure() != null) {
-      return;
-    }
-    Set<String> lost = before.layerItems();
-    lost.removeAll(after.layerItems());
-    if (!Collections.disjoint(lost, deleted)
-        && before.config().losesValueOf(lost, after.config())) {
-      lost.stream().filter(deleted::contains).forEach(missed::add);
-      applications.add(client.app());
+  /** Notes a configuration if it misses a deleted file. */
+  void add(Comparison comparison) {
+    Set<String> files = comparison.missed(deleted);
+    if (!files.isEmpty()) {
+      missed.addAll(files);
+      applications.add(comparison.client.app());
     }
   }
 

@@ -1,5 +1,6 @@
 package dev.muster.config.check;
 
+import dev.muster.config.application.ItemWrite;
 import dev.muster.config.application.process.EnvFileReaders;
 import dev.muster.config.application.process.Processes;
 import dev.muster.config.effective.Preview;

@@ -25,6 +25,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.BiPredicate;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -35,7 +36,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>A secret keeps its includes, imports, profiles and references, because those decide whether a
  * configuration loads. A stand-in replaces its values, unless the caller may reveal them. Otherwise
- * a caller could test guesses of them with dry runs.
+ * a caller could test guesses of them with dry runs. Values that are shown to a caller come from a
+ * source that is {@linkplain #hiding hiding} the secrets altogether.
  */
 final class LayerSource {
   /** Matches a reference whose name is itself computed, such as <code>${db.${region}}</code>. */
@@ -47,20 +49,34 @@ final class LayerSource {
   private final Secrets secrets;
   private final Function<String, @Nullable String> standIns;
 
+  /** Selects the items that count as empty. */
+  private final BiPredicate<String, Node> isHidden;
+
   /** The edits of a change whose items are empty in its preview. */
   private final Map<String, Preview.Edit> plannedSecrets;
 
   private final Map<List<?>, ParsedItem> readSecrets = new HashMap<>();
   private final IdentityHashMap<ParsedItem, Boolean> computesNames = new IdentityHashMap<>();
 
-  LayerSource(State state, String namespace, Secrets secrets) {
-    this(state, namespace, secrets, ChangeImpact.Terms.PLAIN.standIns());
-  }
-
-  /** Creates a source with {@linkplain ChangeImpact.Terms other stand-ins}. */
+  /** Creates a source with the {@linkplain ChangeImpact.Terms stand-ins} of a change. */
   LayerSource(
       State state, String namespace, Secrets secrets, Function<String, @Nullable String> standIns) {
-    this(state, namespace, secrets, standIns, Map.of(), new WorkBudget());
+    this(state, namespace, secrets, standIns, (item, node) -> false, Map.of(), new WorkBudget());
+  }
+
+  /**
+   * Returns the items before a change, of which those that are or become secrets count as empty.
+   *
+   * @param revealed the secrets that keep their content
+   */
+  static LayerSource hiding(
+      PreviewedChange change, Set<String> revealed, Secrets secrets, WorkBudget budget) {
+    BiPredicate<String, Node> isHidden =
+        (item, node) ->
+            (change.secrets().containsKey(item) || Content.of(node).isEncrypted())
+                && !revealed.contains(item);
+    return new LayerSource(
+        change.before(), change.namespace(), secrets, item -> null, isHidden, Map.of(), budget);
   }
 
   private LayerSource(
@@ -68,19 +84,21 @@ final class LayerSource {
       String namespace,
       Secrets secrets,
       Function<String, @Nullable String> standIns,
+      BiPredicate<String, Node> isHidden,
       Map<String, Preview.Edit> plannedSecrets,
       WorkBudget budget) {
     this.state = state;
     this.namespace = namespace;
     this.secrets = secrets;
     this.standIns = standIns;
+    this.isHidden = isHidden;
     this.plannedSecrets = plannedSecrets;
     this.budget = budget;
   }
 
   /** Returns the items after a change. */
   LayerSource after(PreviewedChange change) {
-    return new LayerSource(change.after(), namespace, secrets, standIns, change.secrets(), budget);
+    return new LayerSource(change.after(), namespace, secrets, standIns, isHidden, change.secrets(), budget);
   }
 
   /** Returns a search for the grants that processes lack to read these items. */
@@ -96,7 +114,9 @@ final class LayerSource {
 
   /** Parses an item by a client's rules. Throws a {@link SecretException} if decryption fails. */
   ParsedItem read(ClientSpec client, String item, Node node) {
-    if (!isSecret(item, node)) {
+    if (isHidden.test(item, node)) {
+      return ParsedItem.EMPTY;
+    } else if (!isSecret(item, node)) {
       return budget.read(client, item, node);
     }
     return readSecrets.computeIfAbsent(

@@ -11,6 +11,7 @@ import dev.muster.config.effective.search.Footprint;
 import dev.muster.config.effective.search.LayerSearch;
 import dev.muster.config.rollout.Rollout;
 import dev.muster.config.secret.SecretException;
+import dev.muster.error.ErrorCode;
 import dev.muster.error.MusterException;
 import dev.muster.store.core.Node;
 import java.util.HashSet;
@@ -34,6 +35,7 @@ final class Load implements Viewer {
   private final Predicate<Rollout> canaries;
   private final List<String> requestedProfiles;
   private boolean computesNames;
+  private boolean isResolved;
   private @Nullable Layers layers;
   private @Nullable PartialConfig config;
   private @Nullable MusterException error;
@@ -62,7 +64,17 @@ final class Load implements Viewer {
 
   /** Resolves the references, and returns why the configuration fails, or null. */
   @Nullable MusterException failure() {
-    return layers == null ? error : source.budget.check(config());
+    if (layers != null && !isResolved) {
+      error = source.budget.check(config());
+      isResolved = true;
+    }
+    return error;
+  }
+
+  /** Returns whether it fails. A label that a repository no longer has is meant to get a 404. */
+  boolean isBroken() {
+    MusterException failure = failure();
+    return failure != null && failure.code() != ErrorCode.NOT_FOUND;
   }
 
   /** Returns the values of a configuration that has no {@link #failure}. */

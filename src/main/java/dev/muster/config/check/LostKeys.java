@@ -1,20 +1,28 @@
 package dev.muster.config.check;
 
-import dev.muster.config.application.ChangeAnalysis.Comparison;
-import dev.muster.config.application.ChangeAnalysis.ValueChange;
-import dev.muster.config.application.RevealedEnvFiles;
+import dev.muster.config.application.ItemWrite;
+import dev.muster.config.application.process.EnvFileReaders;
 import dev.muster.config.application.process.ProcessIndex;
 import dev.muster.config.effective.Preview;
 import dev.muster.config.effective.layer.ClientSpec;
+import dev.muster.config.effective.layer.ConfigSize;
+import dev.muster.config.effective.parse.ParsedItem;
+import dev.muster.config.effective.parse.ParsedItemCache;
+import dev.muster.config.effective.parse.Section;
+import dev.muster.config.item.Configs;
+import dev.muster.config.item.Content;
+import dev.muster.format.Property.ValueKind;
+import dev.muster.store.core.Node;
 import dev.muster.store.namespace.NamespaceNodes;
-import java.util.HashSet;
+import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableSet;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.Set;
+import java.util.SortedMap;
+import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
@@ -31,6 +39,8 @@ import org.jspecify.annotations.Nullable;
 public record LostKeys(Set<Loss> found, boolean isComplete) {
   /** A list that only gets shorter keeps its key. */
   private static final Pattern LATER_ELEMENT = Pattern.compile(".*\\[[1-9]\\d*]");
+
+  private static final ParsedItem NO_KEYS = new ParsedItem(List.of(), null, ConfigSize.NONE);
 
   /**
    * What the processes of one application and profile lose.
@@ -53,91 +63,170 @@ public record LostKeys(Set<Loss> found, boolean isComplete) {
   /** A key that an item sets under a new condition, such as a misspelt profile. */
   public record Move(String item, String key, String condition) {}
 
-  /** Finds what a change takes from the running processes that read its items. */
-  public static LostKeys of(ChangeImpact impact, RevealedEnvFiles revealed) {
-    Map<String, Shrinkage> shrunk = new TreeMap<>();
-    if (impact.state.tree().find(NamespaceNodes.processes(impact.namespace)) != null) {
-      for (Preview.Edit edit : impact.edits) {
-        shrunk.compute(edit.item(), (item, none) -> Shrinkage.of(impact, edit, revealed));
-      }
+  /** Two versions of an edited item. */
+  private record Versions(String item, ParsedItem before, ParsedItem after) {
+    /** Returns what changes for a process that reads the item by itself, with all its sections. */
+    List<ValueChange> changes() {
+      return ValueChange.between(valuesOf(before), valuesOf(after));
     }
+
+    private static Map<String, String> valuesOf(ParsedItem version) {
+      Map<String, String> values = new HashMap<>();
+      version.forEach(
+          (key, property) -> values.merge(key, property.value(), (a, b) -> a.isEmpty() ? a : b));
+      return values;
+    }
+
+    /** In YAML, a key has no value if that is unquoted and starts with an ampersand or a hash. */
+    boolean addsWithoutValue(String key) {
+      return adding(key)
+          .anyMatch(at -> Objects.requireNonNull(at.properties().get(key)).kind() == ValueKind.NULL);
+    }
+
+    Stream<Move> moves(String key) {
+      return adding(key)
+          .filter(section -> !section.condition().isEmpty())
+          .map(section -> new Move(item, key, section.condition()));
+    }
+
+    /** Returns the sections that set a key which had no value under their condition. */
+    private Stream<Section> adding(String key) {
+      return after.sections().stream()
+          .filter(section -> section.properties().containsKey(key))
+          .filter(section ->
+              before.sections().stream()
+                  .noneMatch(old ->
+                      old.properties().containsKey(key)
+                          && old.condition().equals(section.condition())));
+    }
+  }
+
+  /** Finds what a change takes from the running processes that read its items. */
+  public static LostKeys of(ChangeImpact impact, ShownValues values) {
     Set<Loss> found = new LinkedHashSet<>();
-    if (shrunk.isEmpty()) {
+    if (impact.state.tree().find(NamespaceNodes.processes(impact.namespace)) == null) {
       return new LostKeys(found, true);
     }
-    shrunk.forEach((item, shrinkage) -> addDirectReaders(impact, item, shrinkage, found));
+    // Only these edits can take anything away, so the readers of the others are not compared.
+    SortedSet<String> cleared = new TreeSet<>();
+    SortedMap<String, Versions> shrunk = new TreeMap<>();
+    for (Preview.Edit edit : impact.edits) {
+      Node node = Configs.find(impact.state, impact.namespace, edit.item());
+      if (node != null && clearsUnknownKeys(edit, node)) {
+        cleared.add(edit.item());
+      } else {
+        shrunk.compute(edit.item(), (item, none) -> ifShrinking(impact, values, edit, node));
+      }
+    }
+
+    for (String item : cleared) {
+      directReaders(impact, item).forEach(name -> found.add(lossOfAll(name, List.of(), item)));
+    }
+    shrunk.forEach((item, versions) -> {
+      List<String> names = directReaders(impact, item).toList();
+      List<ValueChange> changes = names.isEmpty() ? List.of() : versions.changes();
+      names.stream()
+          .flatMap(name -> lossOf(name, List.of(), changes, List.of(versions), Set.of(item)))
+          .forEach(found::add);
+    });
+
     // In an effective configuration, another layer may still set the keys.
-    for (ClientSpec client : impact.requestsOf(shrunk.keySet())) {
-      Comparison comparison = impact.applications().compare(client, revealed);
-      if (comparison == null) {
+    List<String> items = Stream.concat(cleared.stream(), shrunk.keySet().stream()).toList();
+    for (ClientSpec client : items.isEmpty() ? Set.<ClientSpec>of() : impact.requestsOf(items)) {
+      ShownValues.Effect effect = values.effectOn(client);
+      if (effect == null) {
         return new LostKeys(found, false);
       }
-      Map<String, Shrinkage> layers = new TreeMap<>(shrunk);
-      layers.keySet().retainAll(comparison.items());
-      layers.forEach((item, shrinkage) -> {
-        if (shrinkage.isOpaque()) {
-          found.add(
-              new Loss(client.app(), client.profiles(), List.of(), List.of(), null, Set.of(item)));
-        }
-      });
-      lossOf(client, comparison, layers).ifPresent(found::add);
+      List<String> read = effect.items().stream().sorted().toList();
+      read.stream()
+          .filter(cleared::contains)
+          .forEach(item -> found.add(lossOfAll(client.app(), client.profiles(), item)));
+      List<Versions> layers = read.stream().map(shrunk::get).filter(Objects::nonNull).toList();
+      lossOf(client.app(), client.profiles(), effect.keys(), layers, effect.items())
+          .forEach(found::add);
     }
-    return new LostKeys(found, impact.reads() != null);
+    return new LostKeys(found, items.isEmpty() || impact.reads() != null);
   }
 
-  /** Adds the losses of the processes that read an item by itself. */
-  private static void addDirectReaders(
-      ChangeImpact impact, String item, Shrinkage shrinkage, Set<Loss> found) {
-    List<String> keys = withoutLaterElements(shrinkage.removed().stream());
-    List<String> emptied = withoutHeadings(shrinkage.emptied().stream(), keys);
-    if (shrinkage.isOpaque() || !keys.isEmpty() || !emptied.isEmpty()) {
-      ProcessIndex.of(impact.state, impact.namespace).running(Set.of(item), Set.of()).stream()
-          .filter(process ->
-              process
-                  .readings()
-                  .anyMatch(at -> !at.isEffective() && at.revisions().containsKey(item)))
-          .map(process -> Objects.requireNonNullElse(process.application(), ""))
-          .forEach(name -> found.add(new Loss(name, List.of(), keys, emptied, null, Set.of(item))));
-    }
+  /** Returns whether an edit deletes or empties an item whose keys cannot be named. */
+  private static boolean clearsUnknownKeys(Preview.Edit edit, Node node) {
+    return (edit.content() == null || edit.content().data().isEmpty())
+        && !node.data().isEmpty()
+        && (edit.writesSecret()
+            || !hasKeys(edit.item(), Content.of(node))
+            || ParsedItemCache.SHARED.peekOrParse(edit.item(), node).error() != null);
   }
 
-  private static Optional<Loss> lossOf(
-      ClientSpec client, Comparison comparison, Map<String, Shrinkage> layers) {
-    List<ValueChange> changes = comparison.effect().keys();
+  /**
+   * Returns null if no reader can lose a key, or if the caller may not know. The node is null for a
+   * new item, whose empty values may override those of other layers.
+   */
+  private static @Nullable Versions ifShrinking(
+      ChangeImpact impact, ShownValues values, Preview.Edit edit, @Nullable Node node) {
+    String item = edit.item();
+    if (node != null && EnvFileReaders.isEnvFile(impact.state, impact.namespace, item)) {
+      List<ParsedItem> both = values.versionsOfEnvFile(item);
+      return both.isEmpty() || both.getLast().error() != null
+          ? null
+          : new Versions(item, both.getFirst(), both.getLast());
+    }
+    if (edit.writesSecret() || (node != null && !hasKeys(item, Content.of(node)))) {
+      return null;
+    }
+    Content next = edit.content();
+    ParsedItem before = node == null ? NO_KEYS : ParsedItemCache.SHARED.peekOrParse(item, node);
+    ParsedItem after =
+        next != null && hasKeys(item, next) ? ParsedItemCache.SHARED.parse(item, next) : NO_KEYS;
+    return ItemWrite.keepsValues(before, after) ? null : new Versions(item, before, after);
+  }
+
+  private static boolean hasKeys(String item, Content content) {
+    return !content.isEncrypted() && content.format(item).isStructured();
+  }
+
+  /** Returns the applications whose processes read an item by itself, with "" for no name. */
+  private static Stream<String> directReaders(ChangeImpact impact, String item) {
+    return ProcessIndex.of(impact.state, impact.namespace).running(Set.of(item), Set.of()).stream()
+        .filter(process ->
+            process.readings().anyMatch(at -> !at.isEffective() && at.revisions().containsKey(item)))
+        .map(process -> Objects.requireNonNullElse(process.application(), ""))
+        .distinct();
+  }
+
+  private static Loss lossOfAll(String application, List<String> profiles, String item) {
+    return new Loss(application, profiles, List.of(), List.of(), null, Set.of(item));
+  }
+
+  /** Returns the loss among a reader's changes, if there is one. */
+  private static Stream<Loss> lossOf(
+      String application,
+      List<String> profiles,
+      List<ValueChange> changes,
+      List<Versions> layers,
+      Set<String> items) {
     List<String> keys =
-        withoutLaterElements(
-            changes.stream().filter(change -> change.after() == null).map(ValueChange::key));
-    Set<String> valueless = new HashSet<>();
-    layers.values().forEach(layer -> valueless.addAll(layer.emptied()));
+        changes.stream()
+            .filter(change -> change.after() == null)
+            .map(ValueChange::key)
+            .filter(LATER_ELEMENT.asMatchPredicate().negate())
+            .toList();
     List<String> emptied =
         withoutHeadings(
             changes.stream()
                 .filter(change -> "".equals(change.after()))
-                .filter(change -> change.before() != null || valueless.contains(change.key()))
+                .filter(change ->
+                    change.before() != null
+                        || layers.stream().anyMatch(layer -> layer.addsWithoutValue(change.key())))
                 .map(ValueChange::key),
             keys);
+    Move move =
+        keys.stream()
+            .flatMap(key -> layers.stream().flatMap(layer -> layer.moves(key)))
+            .findFirst()
+            .orElse(null);
     return keys.isEmpty() && emptied.isEmpty()
-        ? Optional.empty()
-        : Optional.of(
-            new Loss(
-                client.app(),
-                client.profiles(),
-                keys,
-                emptied,
-                firstMove(keys, layers),
-                comparison.items()));
-  }
-
-  private static @Nullable Move firstMove(List<String> lost, Map<String, Shrinkage> layers) {
-    for (String key : lost) {
-      for (var layer : layers.entrySet()) {
-        String condition = layer.getValue().conditions().get(key);
-        if (condition != null) {
-          return new Move(layer.getKey(), key, condition);
-        }
-      }
-    }
-    return null;
+        ? Stream.empty()
+        : Stream.of(new Loss(application, profiles, keys, emptied, move, items));
   }
 
   /** Leaves out a key such as {@code db} that is empty only because {@code db.url} is lost. */
@@ -148,9 +237,5 @@ public record LostKeys(Set<Loss> found, boolean isComplete) {
     return emptied
         .filter(key -> !startsLostKey.test(key + ".") && !startsLostKey.test(key + "["))
         .toList();
-  }
-
-  private static List<String> withoutLaterElements(Stream<String> keys) {
-    return keys.filter(LATER_ELEMENT.asMatchPredicate().negate()).toList();
   }
 }

@@ -1,8 +1,8 @@
 package dev.muster.config.check;
 
 import dev.muster.config.application.Application;
-import dev.muster.config.application.ChangeAnalysis;
-import dev.muster.config.application.ChangeAnalysis.Candidate;
+import dev.muster.config.application.CandidateApplications;
+import dev.muster.config.application.IndexedApplication;
 import dev.muster.config.application.ObservedRead;
 import dev.muster.config.application.process.ClientProcess;
 import dev.muster.config.application.process.ProcessIndex;
@@ -102,15 +102,15 @@ final class ReaderCheck {
     if (!impact.preview().isApplied()) {
       return verdict(List.of(), false);
     }
-    ChangeAnalysis analysis = impact.applications();
+    CandidateApplications known = impact.applications();
     Set<ClientSpec> checked = impact.requestsOf(edited);
-    List<Candidate> candidates = analysis.candidates();
+    List<IndexedApplication> candidates = known.all();
     if (candidates.isEmpty() && !impact.isInert()) {
-      candidates = analysis.mayReadThroughSecrets(this::includesItems);
+      candidates = known.mayReadThroughSecrets(this::includesItems);
     }
-    for (Candidate candidate : candidates) {
+    for (IndexedApplication candidate : candidates) {
       boolean isProtected =
-          analysis.keepsOwnFiles(candidate) || !Processes.areAllRecorded(impact.state);
+          known.keepsOwnFiles(candidate) || !Processes.areAllRecorded(impact.state);
       Set<ClientSpec> remembered = rememberedReads(candidate);
       boolean isSpringAssumed = mayIgnoreNewFile(candidate.application());
       for (ClientSpec client : candidate.configurations()) {
@@ -121,7 +121,7 @@ final class ReaderCheck {
         }
       }
     }
-    return verdict(List.of(), analysis.hasCheckedCandidates());
+    return verdict(List.of(), known.hasKnownReaders());
   }
 
   /**
@@ -153,12 +153,12 @@ final class ReaderCheck {
    * Returns the configurations that an application has recently read. Their labels are not
    * remembered, so each variant counts unless running processes show which ones are in use.
    */
-  private Set<ClientSpec> rememberedReads(Candidate candidate) {
+  private Set<ClientSpec> rememberedReads(IndexedApplication candidate) {
     Set<ClientSpec> reads = new HashSet<>();
     if (terms.dropped().isEmpty()) {
       return reads;
     }
-    String name = candidate.application().name();
+    String name = candidate.name();
     boolean isRunning =
         !ProcessIndex.of(impact.state, impact.namespace).running(Set.of(), Set.of(name)).isEmpty();
     for (Node node : ObservedRead.nodesOf(impact.state, impact.namespace, name)) {
@@ -178,33 +178,25 @@ final class ReaderCheck {
     if (!before.budget.trySearch()) {
       return false;
     }
-    var changed = new Load(after(), client, canaries);
-    MusterException error = changed.failure();
-    isUsed |= error instanceof SecretException || !Collections.disjoint(changed.items, edited);
-    if (error == null) {
-      if (claim == Claim.FILES && !terms.dropped().isEmpty()) {
-        drops.add(client, new Load(before, client, canaries), changed);
+    var comparison = new Comparison(before, after(), client, canaries);
+    Failure failure = comparison.failure();
+    isUsed |=
+        comparison.after.failure() instanceof SecretException
+            || !Collections.disjoint(comparison.after.items, edited);
+    if (failure == null) {
+      if (claim == Claim.FILES) {
+        drops.add(comparison);
       }
-      return true;
-    }
-    var current = new Load(before, client, canaries);
-    Set<String> items = new HashSet<>(changed.items);
-    items.addAll(current.items);
-    var failure = new Failure(client, error, items, changed.quotableSecrets(error));
-    if (claim != Claim.NONE && isHarm(failure) && current.failure() == null) {
+    } else if (claim != Claim.NONE && comparison.breaks() && isHarm(failure)) {
       breakages.add(failure);
-    } else if (!Collections.disjoint(items, edited)) {
-      failures.putIfAbsent(error.detail(), failure);
+    } else if (!Collections.disjoint(failure.items(), edited)) {
+      failures.putIfAbsent(failure.error().detail(), failure);
     }
-    return false;
+    return failure == null;
   }
 
   private boolean isHarm(Failure failure) {
     MusterException error = failure.error();
-    // A label that one of the client's repositories no longer has is meant to get a 404.
-    if (error.code() == ErrorCode.NOT_FOUND) {
-      return false;
-    }
     // Only a reader makes an item an env file, so only a running one can insist on that syntax.
     return error.code() != ErrorCode.UNREADABLE_LAYER
         || !(error.member("item") instanceof String item

@@ -1,7 +1,8 @@
 package dev.muster.config.transfer;
 
 import dev.muster.config.application.Application;
-import dev.muster.config.application.ChangeAnalysis;
+import dev.muster.config.application.CandidateApplications;
+import dev.muster.config.application.IndexedApplication;
 import dev.muster.config.change.Plan;
 import dev.muster.config.change.PlanReaders;
 import dev.muster.config.effective.Preview;
@@ -58,9 +59,9 @@ public record MissingSecrets(
     }
     List<Preview.Edit> edits = new ArrayList<>();
     absent.stream().sorted().forEach(secret -> edits.add(standIn(secret)));
-    ChangeAnalysis before = ChangeAnalysis.of(state, namespace, List.copyOf(edits));
+    CandidateApplications before = CandidateApplications.of(state, namespace, List.copyOf(edits));
     plan.changedSteps().forEach(step -> edits.add(PlanReaders.edit(step)));
-    ChangeAnalysis after = ChangeAnalysis.of(state, namespace, edits);
+    CandidateApplications after = CandidateApplications.of(state, namespace, edits);
 
     Map<Layer, PlainFiles> earlier = layers(before, namespace, absent);
     layers(after, namespace, absent)
@@ -70,7 +71,7 @@ public record MissingSecrets(
             applications.add(layer.application);
           }
         });
-    return new MissingSecrets(secrets, applications, after.hasCheckedCandidates());
+    return new MissingSecrets(secrets, applications, after.hasKnownReaders());
   }
 
   /** A variant such as {@code cart+eu.yaml} is a layer only if it has a condition. */
@@ -83,11 +84,11 @@ public record MissingSecrets(
   }
 
   private static Map<Layer, PlainFiles> layers(
-      ChangeAnalysis analysis, String namespace, Set<String> secrets) {
+      CandidateApplications candidates, String namespace, Set<String> secrets) {
     Map<Layer, PlainFiles> layers = new HashMap<>();
-    for (ChangeAnalysis.Candidate candidate : analysis.candidates()) {
+    for (IndexedApplication candidate : candidates.all()) {
       Application application = candidate.application();
-      PlainFiles files = plainFiles(analysis.after(), namespace, application);
+      PlainFiles files = plainFiles(candidates.change().after(), namespace, application);
       application.files().stream()
           .filter(secrets::contains)
           .forEach(secret -> layers.put(new Layer(application.name(), secret), files));

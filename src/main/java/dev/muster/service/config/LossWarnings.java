@@ -1,18 +1,15 @@
 package dev.muster.service.config;
 
 import dev.muster.access.permission.Verb;
-import dev.muster.config.application.ChangeAnalysis;
-import dev.muster.config.application.RevealedEnvFiles;
+import dev.muster.config.application.CandidateApplications;
 import dev.muster.config.change.Plan;
 import dev.muster.config.check.LostKeys;
 import dev.muster.config.check.LostKeys.Loss;
 import dev.muster.config.check.LostKeys.Move;
+import dev.muster.config.check.ShownValues;
 import dev.muster.config.effective.layer.EffectiveLimits;
-import dev.muster.config.item.Configs;
-import dev.muster.config.item.Content;
 import dev.muster.service.Addresses;
 import dev.muster.service.Call;
-import dev.muster.store.core.State;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -27,11 +24,10 @@ public final class LossWarnings {
   private LossWarnings() {}
 
   /** Returns the warnings about a plan. Call it on a worker. */
-  static List<String> of(Call call, Plan plan, RevealedEnvFiles revealed) {
-    State before = plan.state();
+  static List<String> of(Call call, Plan plan, ShownValues values) {
     String namespace = plan.namespace();
-    LostKeys lost = LostKeys.of(plan.impact(), revealed);
-    var visible = new VisibleApplications(call, before, namespace);
+    LostKeys lost = LostKeys.of(plan.impact(), values);
+    var visible = new VisibleApplications(call, plan.state(), namespace);
     List<String> warnings = new ArrayList<>();
     for (Loss loss : lost.found()) {
       if (warnings.size() < EffectiveLimits.WARNINGS_MAX
@@ -41,7 +37,7 @@ public final class LossWarnings {
         warnings.add(
             subject(loss)
                 + " "
-                + effect(before, namespace, loss, revealed)
+                + effect(loss, values)
                 + "."
                 + cause(loss.move()));
       }
@@ -52,7 +48,7 @@ public final class LossWarnings {
               + " lose keys that are not named here. A limit or a missing permission hides them.");
     }
     if (!lost.isComplete()) {
-      warnings.add(ChangeAnalysis.INCOMPLETE);
+      warnings.add(CandidateApplications.INCOMPLETE);
     }
     return warnings;
   }
@@ -64,7 +60,7 @@ public final class LossWarnings {
   }
 
   private static String effect(
-      State state, String namespace, Loss loss, RevealedEnvFiles revealed) {
+      Loss loss, ShownValues values) {
     List<String> effects = new ArrayList<>();
     if (!loss.keys().isEmpty()) {
       effects.add("lose " + named(loss.keys()));
@@ -75,12 +71,7 @@ public final class LossWarnings {
     if (effects.isEmpty()) {
       return "lose all of " + String.join(", ", loss.items());
     }
-    // An analysis treats the other secrets as empty.
-    boolean readsSecret =
-        loss.items().stream()
-            .filter(item -> !revealed.contains(item))
-            .map(item -> Configs.find(state, namespace, item))
-            .anyMatch(node -> node != null && Content.of(node).isEncrypted());
+    boolean readsSecret = !values.hiddenAmong(loss.items()).isEmpty();
     return String.join(", and ", effects)
         + (readsSecret ? ", unless a secret supplies a value" : "");
   }

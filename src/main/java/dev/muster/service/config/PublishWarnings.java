@@ -1,12 +1,13 @@
 package dev.muster.service.config;
 
 import dev.muster.access.permission.Verb;
-import dev.muster.config.application.ChangeAnalysis;
+import dev.muster.config.application.CandidateApplications;
 import dev.muster.config.change.CheckedPlan;
 import dev.muster.config.change.ItemVersion;
 import dev.muster.config.change.Plan;
 import dev.muster.config.change.Plan.Step;
 import dev.muster.config.check.ChangeImpact;
+import dev.muster.config.check.ShownValues;
 import dev.muster.config.check.Verdict;
 import dev.muster.config.effective.layer.EffectiveLimits;
 import dev.muster.config.item.Content;
@@ -36,12 +37,9 @@ public class PublishWarnings {
       "This node was too busy to look for keys that running processes lose.";
 
   private final TextCipher cipher;
-  private final SecretEnvFiles envFiles;
 
-  PublishWarnings(TextCipher cipher, SecretEnvFiles envFiles) {
-
+  PublishWarnings(TextCipher cipher) {
     this.cipher = cipher;
-    this.envFiles = envFiles;
   }
 
   /** Returns the warnings about a plan. It analyzes only a plan that the check has analyzed. */
@@ -50,10 +48,16 @@ public class PublishWarnings {
     List<String> effects =
         checked.wasAnalyzed()
             ? AnalysisPermits.tryRun(
-                    WAIT_MAX, () -> ofReaders(call, plan, !plan.impact().isInert()))
+                    WAIT_MAX, () -> ofReaders(call, plan, valuesFor(call, plan), !plan.impact().isInert()))
                 .orElse(List.of(BUSY))
             : List.of();
     return concat(effects, ofContents(call, plan));
+  }
+
+  /** Returns the values that a plan changes, with the secrets that the caller may reveal. */
+  public static ShownValues valuesFor(Call call, Plan plan) {
+    return plan.impact()
+        .values(item -> call.isAllowed(Verb.REVEAL, Addresses.item(plan.namespace(), item)));
   }
 
   /**
@@ -62,9 +66,9 @@ public class PublishWarnings {
    * @param withFailures whether to describe the configurations that fail without being harmed: they
    *     have failed before, or their application is new or retired
    */
-  public List<String> ofReaders(Call call, Plan plan, boolean withFailures) {
+  public List<String> ofReaders(Call call, Plan plan, ShownValues values, boolean withFailures) {
     return concat(
-        LossWarnings.of(call, plan, envFiles.reveal(call, plan)),
+        LossWarnings.of(call, plan, values),
         withFailures ? failures(call, plan.impact()) : List.of());
   }
 
@@ -92,7 +96,7 @@ public class PublishWarnings {
     boolean isComplete =
         verdicts.stream().allMatch(Verdict::isComplete) && impact.applications().isComplete();
     return concat(
-        List.copyOf(byError.values()), isComplete ? List.of() : List.of(ChangeAnalysis.INCOMPLETE));
+        List.copyOf(byError.values()), isComplete ? List.of() : List.of(CandidateApplications.INCOMPLETE));
   }
 
   private static String describe(Call call, Verdict.Failure failure) {

@@ -4,8 +4,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.muster.config.application.ChangeAnalysis.Effect;
-import dev.muster.config.application.ChangeAnalysis.ValueChange;
+import dev.muster.config.check.ChangeImpact;
+import dev.muster.config.check.Regressions;
+import dev.muster.config.check.ShownValues;
+import dev.muster.config.check.ShownValues.Effect;
+import dev.muster.config.check.ValueChange;
 import dev.muster.config.effective.Preview.Edit;
 import dev.muster.config.effective.ShopNamespace;
 import dev.muster.config.effective.layer.ClientSpec;
@@ -17,6 +20,8 @@ import dev.muster.config.effective.search.Footprint;
 import dev.muster.config.item.Configs;
 import dev.muster.config.item.Content;
 import dev.muster.config.item.ItemMetadata;
+import dev.muster.config.secret.MasterKeys;
+import dev.muster.config.secret.Secrets;
 import dev.muster.store.core.Node;
 import dev.muster.store.core.State;
 import java.util.HashSet;
@@ -134,8 +139,8 @@ class ApplicationIndexSeedsTest {
     if (random.nextBoolean()) {
       State state = shop.state();
       ApplicationIndex full = ApplicationIndex.build(state, NS);
-      assertEquals(full.entries(), ApplicationIndex.of(state, NS).entries());
-      full.entries().values().forEach(entry -> assertListsEveryLayer(state, entry));
+      assertEquals(full.entries().toList(), ApplicationIndex.of(state, NS).entries().toList());
+      full.entries().forEach(entry -> assertListsEveryLayer(state, entry));
     }
   }
 
@@ -201,28 +206,31 @@ class ApplicationIndexSeedsTest {
 
   /** Computes every configuration before and after the edits, whether affected or not. */
   private void assertAnalysisIsRight(State before, State after, Map<String, Edit> edits) {
-    ChangeAnalysis analysis = ChangeAnalysis.of(before, NS, List.copyOf(edits.values()));
+    List<Edit> all = List.copyOf(edits.values());
+    var secrets = new Secrets(MasterKeys.NONE);
+    var impact = new ChangeImpact(before, NS, all, secrets, ChangeImpact.Terms.PLAIN);
+    ShownValues shown = impact.values(item -> false);
     Set<String> candidates = new HashSet<>();
-    analysis.candidates().forEach(candidate -> candidates.add(candidate.application().name()));
-    for (IndexedApplication entry : ApplicationIndex.build(before, NS).entries().values()) {
+    impact.applications().all().forEach(candidate -> candidates.add(candidate.application().name()));
+    for (IndexedApplication entry : ApplicationIndex.build(before, NS).entries().toList()) {
       for (ClientSpec client : clients(entry)) {
         Map<String, String> old = values(before, client);
         Map<String, String> now = values(after, client);
         if (!Objects.equals(old, now)) {
           differences++;
           assertTrue(candidates.contains(entry.name()), () -> client + " " + edits.keySet());
-          Effect effect = analysis.compare(client).effect();
+          Effect effect = shown.effectOn(client);
           assertEquals(now == null, effect.problem() != null, () -> client + " " + effect);
           if (now != null) {
             assertEquals(diff(old == null ? Map.of() : old, now), effect.keys(), client::toString);
           } else if (keepsRules(after, entry) && keepsAnItem(after, entry)) {
             regressions++;
-            assertFalse(analysis.regressions().isEmpty(), () -> client + " " + edits.keySet());
+            assertFalse(Regressions.of(before, NS, all).found().isEmpty(), () -> client + " " + edits.keySet());
           }
         }
       }
     }
-    assertTrue(analysis.isComplete());
+    assertTrue(impact.applications().isComplete() && shown.isComplete());
     // A waiting poll relies on the footprint of its own search, for any application and profile.
     ClientSpec client = randomClient(pick(APPS));
     Footprint footprint = footprint(before, client);
@@ -240,7 +248,7 @@ class ApplicationIndexSeedsTest {
 
   /** An edit can reveal that an application which nobody has run uses Spring. */
   private static boolean keepsRules(State after, IndexedApplication entry) {
-    IndexedApplication later = ApplicationIndex.build(after, NS).entries().get(entry.name());
+    IndexedApplication later = ApplicationIndex.build(after, NS).entry(entry.name());
     return later == null || entry.union(later).requests().equals(entry.requests());
   }
 

@@ -7,14 +7,17 @@ import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.muster.config.application.Application.Loader;
+import dev.muster.config.check.Regressions;
 import dev.muster.config.effective.Preview.Edit;
 import dev.muster.config.effective.ShopNamespace;
 import dev.muster.config.effective.layer.ClientSpec;
+import dev.muster.config.item.Configs;
 import dev.muster.config.item.Content;
 import dev.muster.store.core.Bytes;
 import dev.muster.store.core.State;
 import java.util.List;
 import java.util.Map;
+import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
@@ -38,9 +41,16 @@ class ApplicationIndexTest {
     return index().applications().stream().map(Application::name).toList();
   }
 
-  private ChangeAnalysis analyze(String item, String yaml) {
-    var content = new Content("application/yaml", Bytes.utf8(yaml));
-    return ChangeAnalysis.of(shop.state(), "shop", List.of(new Edit(item, content)));
+  private static List<Edit> edit(String item, String yaml) {
+    return List.of(new Edit(item, new Content("application/yaml", Bytes.utf8(yaml))));
+  }
+
+  private CandidateApplications analyze(String item, String yaml) {
+    return CandidateApplications.of(shop.state(), "shop", edit(item, yaml));
+  }
+
+  private Regressions regressions(String item, String yaml) {
+    return Regressions.of(shop.state(), "shop", edit(item, yaml));
   }
 
   @Test
@@ -85,7 +95,7 @@ class ApplicationIndexTest {
         new ClientSpec("shop", "till", List.of(), new TreeMap<>(), List.of("cart.yml"), List.of());
     shop.observe("till", new ObservedRead.Effective(client));
 
-    assertEquals(1, analyze("till.yml", "a: [").regressions().size());
+    assertEquals(1, regressions("till.yml", "a: [").found().size());
   }
 
   @Test
@@ -96,9 +106,9 @@ class ApplicationIndexTest {
     }
     assertTrue(analyze("till.yml", "a: 2").isComplete());
     shop.observe("till", new ObservedRead.Item("last"));
-    assertFalse(analyze("till.yml", "a: 2").hasCheckedCandidates());
+    assertFalse(analyze("till.yml", "a: 2").hasKnownReaders());
     assertFalse(analyze("gate.yml", "a: 2").isComplete());
-    assertTrue(analyze("gate.yml", "a: 2").hasCheckedCandidates(), "other teams can still commit");
+    assertTrue(analyze("gate.yml", "a: 2").hasKnownReaders(), "other teams can still commit");
   }
 
   @Test
@@ -116,14 +126,14 @@ class ApplicationIndexTest {
   @Test
   void aWriteRescansOnlyItsReaders() {
     shop.put("application.yml", "a: 0").put("till.yml", "a: 1").put("cart.yml", "a: 2");
-    IndexedApplication cart = index().entries().get("cart");
+    IndexedApplication cart = index().entry("cart");
 
-    ChangeAnalysis analysis = analyze("till-prod.yml", "a: 3");
+    CandidateApplications analysis = analyze("till-prod.yml", "a: 3");
     shop.put("till-prod.yml", "a: 3");
 
     assertEquals(Map.of("till-prod.yml", Set.of("till")), analysis.readers());
     assertEquals(List.of("prod"), index().find("till").profiles());
-    assertSame(cart, index().entries().get("cart"));
+    assertSame(cart, index().entry("cart"));
   }
 
   @Test
@@ -133,13 +143,43 @@ class ApplicationIndexTest {
         .put("till.yml", "spring.config.import: lib/${env}.yml")
         .put("lib/eu.yml", "a: 1")
         .put("lib/us.yml", "a: 2");
-    IndexedApplication cart = index().entries().get("cart");
+    IndexedApplication cart = index().entry("cart");
 
     shop.put("application.yml", "env: us");
 
-    assertSame(cart, index().entries().get("cart"));
+    assertSame(cart, index().entry("cart"));
     assertEquals(
         List.of("application.yml", "lib/us.yml", "till.yml"), index().find("till").files());
+  }
+
+  @Test
+  void assigningOneFamilyAgreesWithAssigningAllFiles() {
+    List<String> stems =
+        List.of("a", "a-b", "a-b-c", "a-b-eu", "a-b-prod", "a-c", "a-eu", "a-prod", "ab", "b-c");
+    var random = new Random(1);
+    for (int step = 0; step < 400; step++) {
+      String stem = stems.get(random.nextInt(stems.size()));
+      String profile = stem.substring(stem.indexOf('-') + 1);
+      switch (random.nextInt(10)) {
+        case 0 -> shop.register(stem, "i1", Map.of());
+        case 1, 2, 3 -> shop.deregister(stem, "i1");
+        case 4 -> toggle(stem + "/application.yml");
+        case 5 -> toggle("application-" + (profile.contains("-") ? "b-c" : "eu") + ".yml");
+        default -> toggle(stem + ".yml");
+      }
+      assertEquals(
+          ApplicationIndex.build(shop.state(), "shop").entries().toList(),
+          index().entries().toList(),
+          "step " + step);
+    }
+  }
+
+  private void toggle(String item) {
+    if (Configs.find(shop.state(), "shop", item) == null) {
+      shop.put(item, "a: 1");
+    } else {
+      shop.delete(item);
+    }
   }
 
   @Test
@@ -164,9 +204,9 @@ class ApplicationIndexTest {
       shop.put("app" + i + ".yml", "a: 1");
     }
 
-    ChangeAnalysis analysis = analyze("application.yml", "k0: b\n" + doubling);
+    Regressions analysis = regressions("application.yml", "k0: b\n" + doubling);
 
-    assertEquals(List.of(), analysis.regressions());
+    assertEquals(List.of(), analysis.found());
     assertFalse(analysis.isComplete());
   }
 }

@@ -294,7 +294,7 @@ class BreakCheckTest {
   }
 
   private long concernedBy(String item) {
-    var source = new LayerSource(fixture.store.local(), "n", fixture.secrets);
+    var source = new LayerSource(fixture.store.local(), "n", fixture.secrets, secret -> secret);
     return RunningReads.of(source, "n").dependingOn(item).distinct().count();
   }
 

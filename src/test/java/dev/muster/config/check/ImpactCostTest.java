@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.sun.management.ThreadMXBean;
-import dev.muster.config.application.RevealedEnvFiles;
 import dev.muster.config.change.ChangeSet;
 import dev.muster.config.change.CheckedPlan;
 import dev.muster.config.change.HarmRule;
@@ -36,13 +35,19 @@ import org.junit.jupiter.api.Test;
 
 /** Counts the bytes that one file's change allocates, which follow its work, but not the clock. */
 class ImpactCostTest {
-  private static final String ITEM = "app7.yaml";
+  /** All applications start with the same word, which must not make them one family. */
+  private static final String APP = "shop-7";
+
+  private static final String ITEM = APP + ".yaml";
+  private static final String NEW_ITEM = APP + "-qa.yaml";
   private static final ThreadMXBean THREADS = (ThreadMXBean) ManagementFactory.getThreadMXBean();
 
   private enum Operation {
     ROLLBACK,
     PROMOTION,
-    ADOPTION
+    ADOPTION,
+    CREATION,
+    DELETION
   }
 
   @Test
@@ -59,7 +64,7 @@ class ImpactCostTest {
       fixture.put("application.yaml", "host: db");
       List<ClientSpec> clients =
           IntStream.range(0, applications)
-              .mapToObj(i -> ClientSpec.of("n", "app" + i, List.of()))
+              .mapToObj(i -> ClientSpec.of("n", "shop-" + i, List.of()))
               .toList();
       clients.forEach(client -> fixture.put(client.app() + ".yaml", "url: first"));
       fixture.run(clients.toArray(ClientSpec[]::new));
@@ -68,10 +73,17 @@ class ImpactCostTest {
         for (Operation operation : Operation.values()) {
           long point = fixture.store.local().revision();
           fixture.put(ITEM, "url: r" + point);
+          // The operation also brings the indexes up to date with this write.
+          if (operation == Operation.CREATION) {
+            fixture.delete(NEW_ITEM);
+          } else if (operation == Operation.DELETION) {
+            fixture.put(NEW_ITEM, "url: qa");
+          }
           long start = THREADS.getCurrentThreadAllocatedBytes();
           Map<String, Set<String>> readers = run(operation, fixture, point);
           least.merge(operation, THREADS.getCurrentThreadAllocatedBytes() - start, Math::min);
-          assertEquals(Map.of(ITEM, Set.of("app7")), readers);
+          boolean isEdit = operation != Operation.CREATION && operation != Operation.DELETION;
+          assertEquals(Map.of(isEdit ? ITEM : NEW_ITEM, Set.of(APP)), readers);
         }
       }
       return least;
@@ -85,8 +97,8 @@ class ImpactCostTest {
       case ROLLBACK ->
           examine(
               fixture,
-              new Rollback(state, "n").to(Point.ofRevision(point), "app7", true),
-              RollbackHarms.toPoint("app7"));
+              new Rollback(state, "n").to(Point.ofRevision(point), APP, true),
+              RollbackHarms.toPoint(APP));
       case PROMOTION -> {
         var edit =
             ItemEdits.put(content(ITEM, "url: ${host}"), MetadataChange.NONE, Validation.STRICT);
@@ -96,6 +108,12 @@ class ImpactCostTest {
             TransferHarms.withoutSecrets(Bundle.secretsOf(state, "n")));
       }
       case ADOPTION -> PlanReaders.of(state, "n", Set.of(ITEM));
+      case CREATION -> {
+        var edit = ItemEdits.put(content(NEW_ITEM, "url: qa"), MetadataChange.NONE, Validation.STRICT);
+        yield examine(fixture, List.of(new ItemChange(NEW_ITEM, edit)), plan -> List.of());
+      }
+      case DELETION ->
+          examine(fixture, List.of(new ItemChange(NEW_ITEM, ItemEdits.DELETE)), plan -> List.of());
     };
   }
 
@@ -106,11 +124,12 @@ class ImpactCostTest {
     var changeSet = new ChangeSet("n", changes, Publication.ANONYMOUS).withRule(rule);
     Plan plan = CheckedPlan.of(new Planner(fixture.secrets).plan(state, changeSet)).plan();
     assertEquals(List.of(), plan.impact().onStopped().failures());
-    assertEquals(Set.of(), LostKeys.of(plan.impact(), RevealedEnvFiles.NONE).found());
+    ShownValues values = plan.impact().values(item -> false);
+    assertEquals(Set.of(), LostKeys.of(plan.impact(), values).found());
     assertEquals(Set.of(), plan.isRollback() ? PastStates.mixedBy(plan) : Set.of());
     var search =
         new ImpactSearch(
-            state, "n", plan.impact().applications(), RevealedEnvFiles.NONE, at -> true);
+            plan.impact().applications(), values, at -> true);
     assertEquals(1, search.run().applications().size());
     return PlanReaders.of(plan).readers();
   }

@@ -18,6 +18,8 @@ import dev.muster.config.change.ItemVersion.Validation;
 import dev.muster.config.change.Planner;
 import dev.muster.config.change.Rename;
 import dev.muster.config.change.Rollback;
+import dev.muster.config.change.request.ChangeRequests;
+import dev.muster.config.change.request.Proposal;
 import dev.muster.config.effective.layer.ClientSpec;
 import dev.muster.config.harm.Harm;
 import dev.muster.config.history.Origin;
@@ -26,12 +28,17 @@ import dev.muster.config.item.Configs;
 import dev.muster.config.item.Content;
 import dev.muster.config.item.MetadataChange;
 import dev.muster.config.item.Publication;
+import dev.muster.config.namespace.Namespaces;
+import dev.muster.config.promotion.Pick;
+import dev.muster.config.promotion.Promotion;
 import dev.muster.config.rollout.Rollout;
 import dev.muster.config.rollout.RolloutPlan.RolloutStatus;
 import dev.muster.config.rollout.Rollouts;
 import dev.muster.config.write.PlanWriter;
 import dev.muster.error.ErrorCode;
 import dev.muster.format.edit.DocumentChoice;
+import dev.muster.format.edit.SelectedKey;
+import dev.muster.format.edit.ValueEdit;
 import dev.muster.store.core.Bytes;
 import dev.muster.store.core.Change;
 import dev.muster.store.core.Command;
@@ -241,14 +248,17 @@ class ReaderHarmsTest {
   }
 
   @Test
-  void aNewFileMustNotSetAKeyThatAnotherExtensionHides() {
+  void aNewFileMustNotSetOnlyKeysThatOtherExtensionsHide() {
     fixture.put("pay.yml", "fee: 1");
     var refusal = assertInstanceOf(WriteResult.Rejected.class, fixture.put("pay.yaml", "fee: 2"));
     assertEquals(ErrorCode.INAPPLICABLE_CHANGE, refusal.code());
     assertTrue(refusal.detail().contains("'pay.yml' has that key"), refusal::detail);
 
+    assertHarms("", fixture.put("pay.json", "{\"fee\": 2, \"own\": 1}"));
     assertHarms("", fixture.put("pay.yaml", "other: 2"));
     assertHarms("", fixture.put("pay.yaml", "fee: 2"));
+    assertInstanceOf(WriteResult.Rejected.class, submit(put("pay.toml", "fee = 3")));
+    assertHarms("", fixture.put("pay.toml", "fee = 3\n\"muster.include\" = \"cart.yaml\""));
     assertHarms("", submit(put("till.yml", "a: 1"), put("till.yaml", "a: 2")));
     assertHarms(
         "", submit(delete("till.yml"), delete("till.yaml"), put("till.json", "{\"a\": 3}")));
@@ -292,6 +302,46 @@ class ReaderHarmsTest {
             .removeProperty("n", "cart-prod.properties", "pool", DocumentChoice.ANY, ANYONE, NONE)
             .join());
     assertHarms("", submit(delete("cart-prod.yaml"), delete("cart-prod.properties")));
+  }
+
+  @Test
+  void aRequestMayRemoveTheLastKeyOnlyByNamingIt() {
+    fixture.run(CART);
+    Function<Proposal, WriteResult> open =
+        proposal -> fixture.requests.create("n", List.of(proposal), "ann", ANYONE).join();
+    String item = "cart-prod.yaml";
+    assertHarms(
+        "empty", open.apply(new Proposal(item, content(item, ""), MetadataChange.NONE, null, null)));
+
+    var removal = new Proposal.PropertyEdit(new ValueEdit("db", null, DocumentChoice.ANY), false);
+    assertHarms(
+        "", open.apply(new Proposal(item, null, MetadataChange.NONE, null, null, List.of(removal))));
+    var ann = new ChangeRequests.Actor("ann", any -> {});
+    assertHarms("", fixture.requests.publish("n", 1, ann, null).join());
+    assertFalse(Configs.find(fixture.store.local(), "n", item).data().utf8().contains("db"));
+  }
+
+  @Test
+  void aPromotionMayRemoveTheLastKeyOnlyByNamingIt() {
+    String item = "cart-prod.yaml";
+    new Namespaces(fixture.store).put("stage", "", NONE).join();
+    fixture.items.put("stage", item, content(item, "# none"), MetadataChange.NONE, ANYONE, NONE).join();
+    Function<Pick, WriteResult> promote =
+        pick -> {
+          var promotion = Promotion.of(fixture.store.local(), "stage", "n", List.of(pick));
+          return submit(new ChangeSet("n", promotion.changes(), ANYONE));
+        };
+    assertHarms("empty", promote.apply(new Pick(item, List.of())));
+    assertHarms("", promote.apply(new Pick(item, List.of(new SelectedKey("db", null)))));
+  }
+
+  /** The check cannot tell this from a move of the wrong file. */
+  @Test
+  void aMoveThatAlsoChangesAValueTakesTwoSteps() {
+    fixture.run(CART);
+    assertHarms("drop", submit(delete("cart-prod.yaml"), put("cart-prod.yml", "db: other")));
+    assertHarms("", fixture.put("cart-prod.yml", "db: other"));
+    assertHarms("", fixture.delete("cart-prod.yaml"));
   }
 
   @Test

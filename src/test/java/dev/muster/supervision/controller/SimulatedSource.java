@@ -2,7 +2,6 @@ package dev.muster.supervision.controller;
 
 import static dev.muster.config.harm.Harm.DROP;
 
-import dev.muster.config.application.ChangeAnalysis;
 import dev.muster.config.change.Blocker;
 import dev.muster.config.change.ItemChange;
 import dev.muster.config.change.ItemEdit;
@@ -16,6 +15,7 @@ import dev.muster.config.change.source.ChangeSource;
 import dev.muster.config.change.source.PendingChange;
 import dev.muster.config.change.source.PendingChange.Obstacle;
 import dev.muster.config.change.source.Reconciler;
+import dev.muster.config.check.Regressions;
 import dev.muster.config.history.Origin;
 import dev.muster.config.item.Content;
 import dev.muster.config.item.Publication;
@@ -129,8 +129,8 @@ final class SimulatedSource implements ChangeSource {
   public void check(Plan plan) {
     Blocker.throwFirstWithItem(plan.problems());
     var edits = plan.changedSteps().stream().map(PlanReaders::edit).toList();
-    ChangeAnalysis.of(plan.state(), Fleet.NS, edits)
-        .regressions()
+    Regressions.of(plan.state(), Fleet.NS, edits)
+        .found()
         .forEach(failure -> {
           throw failure.error();
         });

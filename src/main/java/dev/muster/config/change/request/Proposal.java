@@ -3,6 +3,7 @@ package dev.muster.config.change.request;
 import dev.muster.config.change.ChangeSet;
 import dev.muster.config.change.CurrentItem;
 import dev.muster.config.change.ItemChange;
+import dev.muster.config.change.ItemEdit;
 import dev.muster.config.change.ItemEdits;
 import dev.muster.config.change.ItemVersion;
 import dev.muster.config.change.ItemVersion.Validation;
@@ -82,7 +83,7 @@ public record Proposal(
             .collect(Collectors.toSet());
     List<ItemChange> changes =
         proposals.stream()
-            .map(each -> new ItemChange(each.item, each::apply).withCanary(each.plan))
+            .map(each -> new ItemChange(each.item, each.edit()).withCanary(each.plan))
             .toList();
     return new ChangeSet(namespace, changes, publication)
         .withOrigin(Origin.of(Origin.Kind.REQUEST))
@@ -99,6 +100,10 @@ public record Proposal(
       }
     }
     return bases;
+  }
+
+  private ItemEdit edit() {
+    return content == null && !properties.isEmpty() ? ItemEdits.partial(this::apply) : this::apply;
   }
 
   private @Nullable ItemVersion apply(CurrentItem current) {

@@ -1,12 +1,14 @@
 package dev.muster.config.change.source;
 
-import dev.muster.config.application.ChangeAnalysis;
 import dev.muster.config.change.Blocker;
 import dev.muster.config.change.ChangeScope;
 import dev.muster.config.change.ChangeSet;
 import dev.muster.config.change.Plan;
 import dev.muster.config.change.PlanReaders;
 import dev.muster.config.change.Planner;
+import dev.muster.config.check.ChangeImpact;
+import dev.muster.config.check.ShownValues;
+import dev.muster.config.check.ValueChange;
 import dev.muster.config.effective.layer.ClientSpec;
 import dev.muster.config.history.Origin;
 import dev.muster.config.history.Origin.GitCommit;
@@ -153,23 +155,20 @@ final class BacklogPlan implements ChangeGroups.Facts {
         || problem(both) != null) {
       return false;
     }
-    ChangeAnalysis alone = analyze(items);
-    ChangeAnalysis together = analyze(both);
-    return alone.candidates().stream()
+    ChangeImpact impact = part(items).impact();
+    ShownValues alone = impact.values(item -> false);
+    ShownValues together = part(both).impact().values(item -> false);
+    return impact.applications().all().stream()
         .flatMap(application -> application.clients().stream())
         .anyMatch(client -> !unresolved(together, client).containsAll(unresolved(alone, client)));
   }
 
-  private ChangeAnalysis analyze(Set<String> items) {
-    return part(items).impact().applications();
-  }
-
   /** Returns the changed keys whose new values keep a placeholder. */
-  private static List<String> unresolved(ChangeAnalysis analysis, ClientSpec client) {
-    return Stream.ofNullable(analysis.compare(client))
-        .flatMap(comparison -> comparison.effect().keys().stream())
+  private static List<String> unresolved(ShownValues values, ClientSpec client) {
+    return Stream.ofNullable(values.effectOn(client))
+        .flatMap(effect -> effect.keys().stream())
         .filter(change -> change.after() != null && change.after().contains("${"))
-        .map(ChangeAnalysis.ValueChange::key)
+        .map(ValueChange::key)
         .toList();
   }
 

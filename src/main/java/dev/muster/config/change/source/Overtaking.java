@@ -3,9 +3,10 @@ package dev.muster.config.change.source;
 import dev.muster.config.ConfigLimits;
 import dev.muster.config.JsonRecords;
 import dev.muster.config.NodeCache;
-import dev.muster.config.application.ChangeAnalysis;
+import dev.muster.config.application.CandidateApplications;
 import dev.muster.config.change.PlanReaders;
 import dev.muster.config.change.source.PendingChange.Stage;
+import dev.muster.config.check.Regressions;
 import dev.muster.config.effective.Preview;
 import dev.muster.config.effective.layer.LayerName;
 import dev.muster.config.history.Origin;
@@ -103,7 +104,7 @@ public final class Overtaking {
       List<Preview.Edit> edits = edits();
       earlier.forEach(item -> edits.add(PlanReaders.touched(state, namespace, item)));
       Map<String, Set<String>> items =
-          PlanReaders.byApplication(ChangeAnalysis.of(state, namespace, edits).readers());
+          PlanReaders.byApplication(CandidateApplications.of(state, namespace, edits).readers());
 
       items.values().removeIf(earlier::containsAll);
       overtaken = new TreeMap<>();
@@ -181,7 +182,7 @@ public final class Overtaking {
   /** Repeats the check of a commit, and returns an application that can no longer load it. */
   public Optional<String> brokenApplication(State state) {
     return origin.kind() == Origin.Kind.GIT
-        ? ChangeAnalysis.of(state, namespace, edits()).regressions().stream()
+        ? Regressions.of(state, namespace, edits()).found().stream()
             .map(failure -> failure.client().app())
             .findFirst()
         : Optional.empty();

@@ -5,7 +5,6 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -80,11 +79,6 @@ public final class Footprint {
 
   private static String fileName(String name) {
     return name.substring(name.lastIndexOf('/') + 1);
-  }
-
-  /** Returns the hashes, one of which an overlapping footprint has too. */
-  public IntStream hashes() {
-    return Arrays.stream(sortedHashes);
   }
 
   /** Returns whether a write with the other footprint may affect this search. */

@@ -1,6 +1,6 @@
 package dev.muster.service.config.impact;
 
-import dev.muster.config.application.ChangeAnalysis.ValueChange;
+import dev.muster.config.check.ValueChange;
 import dev.muster.discovery.instance.Health;
 import java.util.List;
 import java.util.Map;

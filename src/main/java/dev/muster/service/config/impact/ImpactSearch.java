@@ -2,19 +2,16 @@ package dev.muster.service.config.impact;
 
 import dev.muster.access.permission.Address;
 import dev.muster.config.application.Application;
-import dev.muster.config.application.ChangeAnalysis;
-import dev.muster.config.application.ChangeAnalysis.Candidate;
-import dev.muster.config.application.ChangeAnalysis.Comparison;
-import dev.muster.config.application.ChangeAnalysis.Effect;
-import dev.muster.config.application.ChangeAnalysis.ValueChange;
-import dev.muster.config.application.RevealedEnvFiles;
+import dev.muster.config.application.CandidateApplications;
+import dev.muster.config.application.IndexedApplication;
 import dev.muster.config.application.process.ClientProcess;
 import dev.muster.config.application.process.Processes;
+import dev.muster.config.check.ShownValues;
+import dev.muster.config.check.ShownValues.Effect;
+import dev.muster.config.check.ValueChange;
 import dev.muster.config.effective.layer.ClientSpec;
 import dev.muster.config.effective.layer.EffectiveLimits;
 import dev.muster.config.effective.layer.LayerName;
-import dev.muster.config.item.Configs;
-import dev.muster.config.item.Content;
 import dev.muster.config.restart.Restarts;
 import dev.muster.service.Addresses;
 import dev.muster.service.config.impact.Impact.AffectedInstance;
@@ -50,42 +47,39 @@ public final class ImpactSearch {
 
   private final State state;
   private final String namespace;
-  private final ChangeAnalysis analysis;
-  private final RevealedEnvFiles revealed;
+  private final CandidateApplications candidates;
+  private final ShownValues values;
   private final Predicate<Address> mayRead;
   private final List<ApplicationChange> entries = new ArrayList<>();
   private long charsLeft = EffectiveLimits.IMPACT_CHARS_MAX;
   private boolean truncated;
   private @Nullable Processes processes;
 
-  /** An effect, the secrets that may override its keys, and the fewest labels that lead to it. */
-  private record Outcome(SortedMap<String, String> labels, Effect effect, List<String> withheld) {
+  /** What the plan shows of an effect, with the secrets that may override its keys. */
+  private record Shown(
+      List<ValueChange> edits, List<String> secrets, List<String> withheld, @Nullable String problem) {}
+
+  /** An effect, and the fewest labels that lead to it. */
+  private record Outcome(SortedMap<String, String> labels, Shown shown) {
     boolean covers(Outcome other) {
-      return other.labels.entrySet().containsAll(labels.entrySet())
-          && effect.equals(other.effect)
-          && withheld.equals(other.withheld);
+      return other.labels.entrySet().containsAll(labels.entrySet()) && shown.equals(other.shown);
     }
   }
 
   /** The clients of one application that have the same outcome. */
   private record Clients(Set<String> profiles, Set<SortedMap<String, String>> labelSets) {}
 
-  public ImpactSearch(
-      State state,
-      String namespace,
-      ChangeAnalysis analysis,
-      RevealedEnvFiles revealed,
-      Predicate<Address> mayRead) {
-    this.state = state;
-    this.namespace = namespace;
-    this.analysis = analysis;
-    this.revealed = revealed;
+  public ImpactSearch(CandidateApplications candidates, ShownValues values, Predicate<Address> mayRead) {
+    this.state = candidates.change().before();
+    this.namespace = candidates.change().namespace();
+    this.candidates = candidates;
+    this.values = values;
     this.mayRead = mayRead;
   }
 
   /** Returns the impact, as far as the caller may read it. */
   public Impact run() {
-    for (Candidate candidate : analysis.candidates()) {
+    for (IndexedApplication candidate : candidates.all()) {
       Application app = candidate.application();
       Node service = readableService(app.name());
       boolean isNamedByItems = !app.items().isEmpty() || app.name().equals(LayerName.DEFAULTS);
@@ -109,11 +103,11 @@ public final class ImpactSearch {
         entries.add(entry(candidate, group.getKey(), clients, affected));
       }
     }
-    return new Impact(entries, truncated || !analysis.isComplete());
+    return new Impact(entries, truncated || !candidates.isComplete() || !values.isComplete());
   }
 
   private @Nullable Node readableService(String name) {
-    return analysis.registered().contains(name) && mayRead.test(Addresses.service(namespace, name))
+    return candidates.registered().contains(name) && mayRead.test(Addresses.service(namespace, name))
         ? state.tree().find(NamespaceNodes.services(namespace).child(name))
         : null;
   }
@@ -121,8 +115,8 @@ public final class ImpactSearch {
   /**
    * Returns the compared profiles that the process of each instance has requested, by instance ID.
    */
-  private Map<String, Set<String>> profilesByInstance(Candidate candidate) {
-    String app = candidate.application().name();
+  private Map<String, Set<String>> profilesByInstance(IndexedApplication candidate) {
+    String app = candidate.name();
     Map<String, Set<String>> byInstance = new HashMap<>();
     for (ClientProcess process : running(app)) {
       Set<String> requested = requestedProfiles(candidate, process);
@@ -138,8 +132,8 @@ public final class ImpactSearch {
     return byInstance;
   }
 
-  private boolean mayRestart(Candidate candidate, Set<String> profiles) {
-    String app = candidate.application().name();
+  private boolean mayRestart(IndexedApplication candidate, Set<String> profiles) {
+    String app = candidate.name();
     var restarts = new Restarts(state, namespace);
     return restarts.applications().contains(app)
         && running(app).stream()
@@ -147,8 +141,8 @@ public final class ImpactSearch {
             .anyMatch(process -> mayRun(requestedProfiles(candidate, process), profiles));
   }
 
-  private boolean hasSingle(Candidate candidate, Set<String> profiles) {
-    String app = candidate.application().name();
+  private boolean hasSingle(IndexedApplication candidate, Set<String> profiles) {
+    String app = candidate.name();
     return new Restarts(state, namespace)
         .singles(app, running(app))
         .anyMatch(process -> mayRun(requestedProfiles(candidate, process), profiles));
@@ -162,7 +156,7 @@ public final class ImpactSearch {
   }
 
   /** Returns null if the process's profiles are unknown, or not among the compared ones. */
-  private @Nullable Set<String> requestedProfiles(Candidate candidate, ClientProcess process) {
+  private @Nullable Set<String> requestedProfiles(IndexedApplication candidate, ClientProcess process) {
     List<String> compared = candidate.clients().stream().map(ImpactSearch::profilesOf).toList();
     Set<String> requested =
         process
@@ -184,20 +178,20 @@ public final class ImpactSearch {
 
   /** Groups the combinations of profile and labels by their outcome. */
   private Map<Outcome, Clients> group(
-      Candidate candidate, List<SortedMap<String, String>> labelSets) {
+      IndexedApplication candidate, List<SortedMap<String, String>> labelSets) {
     Map<Outcome, Clients> groups = new LinkedHashMap<>();
     for (ClientSpec client : candidate.clients()) {
       List<Outcome> outcomes = new ArrayList<>();
       for (SortedMap<String, String> labels : labelSets) {
-        Comparison comparison = analysis.compare(client.withLabels(labels), revealed);
-        if (comparison == null || comparison.effect().equals(Effect.NONE)) {
+        Effect effect = values.effectOn(client.withLabels(labels));
+        if (effect == null || effect.isNone()) {
           continue;
         }
-        if (!mayReadAll(candidate.application().items()) || !mayReadAll(comparison.items())) {
+        if (!mayReadAll(candidate.application().items()) || !mayReadAll(effect.items())) {
           truncated = true;
           continue;
         }
-        Outcome own = new Outcome(labels, comparison.effect(), withheld(comparison));
+        Outcome own = new Outcome(labels, new Shown(effect.edits(), effect.secrets(), withheld(effect), effect.problem()));
         Outcome outcome = outcomes.stream().filter(o -> o.covers(own)).findFirst().orElse(own);
         outcomes.add(outcome);
         Clients clients =
@@ -211,19 +205,12 @@ public final class ImpactSearch {
   }
 
   /** Returns the unchanged secrets among a client's items, which the comparison takes for empty. */
-  private List<String> withheld(Comparison comparison) {
-    return comparison.effect().edits().isEmpty()
+  private List<String> withheld(Effect effect) {
+    return effect.edits().isEmpty()
         ? List.of()
-        : comparison.items().stream()
-            .filter(item -> !comparison.effect().secrets().contains(item))
-            .filter(this::isSecret)
-            .sorted()
+        : values.hiddenAmong(effect.items()).stream()
+            .filter(item -> !effect.secrets().contains(item))
             .toList();
-  }
-
-  private boolean isSecret(String item) {
-    Node node = Configs.find(state, namespace, item);
-    return node != null && Content.of(node).isEncrypted();
   }
 
   private boolean mayReadAll(Collection<String> items) {
@@ -231,22 +218,22 @@ public final class ImpactSearch {
   }
 
   private ApplicationChange entry(
-      Candidate candidate, Outcome outcome, Clients clients, List<AffectedInstance> affected) {
-    Effect effect = outcome.effect;
+      IndexedApplication candidate, Outcome outcome, Clients clients, List<AffectedInstance> affected) {
+    Shown shown = outcome.shown;
     boolean mayRestart = mayRestart(candidate, clients.profiles);
 
     return new ApplicationChange(
-        candidate.application().name(),
+        candidate.name(),
         List.copyOf(clients.profiles),
         outcome.labels,
-        effect.edits().size(),
-        effect.edits().stream()
+        shown.edits.size(),
+        shown.edits.stream()
             .limit(EffectiveLimits.IMPACT_KEYS_MAX)
             .filter(this::tryReserve)
             .toList(),
-        effect.secrets(),
-        outcome.withheld.isEmpty() ? null : outcome.withheld,
-        effect.problem(),
+        shown.secrets,
+        shown.withheld.isEmpty() ? null : shown.withheld,
+        shown.problem,
         affected.size(),
         affected.stream().limit(EffectiveLimits.IMPACT_INSTANCES_MAX).toList(),
         mayRestart,

@@ -3,14 +3,13 @@ package dev.muster.service.config.transfer;
 import static dev.muster.service.config.PublishWarnings.concat;
 
 import dev.muster.access.permission.Verb;
-import dev.muster.config.application.ChangeAnalysis;
 import dev.muster.config.change.Plan;
 import dev.muster.config.change.request.Submission;
+import dev.muster.config.check.ShownValues;
 import dev.muster.config.effective.Preview;
 import dev.muster.service.Call;
 import dev.muster.service.config.AnalysisPermits;
 import dev.muster.service.config.PublishWarnings;
-import dev.muster.service.config.SecretEnvFiles;
 import dev.muster.service.config.SourceWarnings;
 import dev.muster.service.config.impact.Impact;
 import dev.muster.service.config.impact.ImpactSearch;
@@ -23,11 +22,9 @@ import java.util.List;
 @Singleton
 public class PlanEffects {
   private final PublishWarnings warnings;
-  private final SecretEnvFiles envFiles;
 
-  PlanEffects(PublishWarnings warnings, SecretEnvFiles envFiles) {
+  PlanEffects(PublishWarnings warnings) {
     this.warnings = warnings;
-    this.envFiles = envFiles;
   }
 
   /** How much of a plan is examined. Each includes the ones before it. */
@@ -70,12 +67,10 @@ public class PlanEffects {
       return new Effects(ofItems, edits.isEmpty() ? Impact.NONE : new Impact(List.of(), true));
     }
     return AnalysisPermits.run(() -> {
-      ChangeAnalysis analysis = plan.impact().applications();
-      var revealed = envFiles.reveal(call, plan);
+      ShownValues values = PublishWarnings.valuesFor(call, plan);
       return new Effects(
-          concat(warnings.ofReaders(call, plan, depth == Depth.ALL), ofItems),
-          new ImpactSearch(
-                  state, namespace, analysis, revealed, at -> call.isAllowed(Verb.READ, at))
+          concat(warnings.ofReaders(call, plan, values, depth == Depth.ALL), ofItems),
+          new ImpactSearch(plan.impact().applications(), values, at -> call.isAllowed(Verb.READ, at))
               .run());
     });
   }

@@ -5,13 +5,14 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.muster.config.WriteResult;
-import dev.muster.config.application.ChangeAnalysis;
-import dev.muster.config.application.RevealedEnvFiles;
 import dev.muster.config.application.process.ProcessRecord.Identity;
 import dev.muster.config.application.process.ProcessRecord.Kind;
 import dev.muster.config.change.DirectChanges;
 import dev.muster.config.check.ChangeImpact;
 import dev.muster.config.check.LostKeys;
+import dev.muster.config.check.Regressions;
+import dev.muster.config.check.ShownValues;
+import dev.muster.config.check.ValueChange;
 import dev.muster.config.effective.Preview;
 import dev.muster.config.effective.layer.ClientSpec;
 import dev.muster.config.harm.Harm;
@@ -58,10 +59,6 @@ class EnvFileReadersTest extends ProcessFixture {
     return new ChangeImpact(store.local(), "n", edit(text), secrets, ChangeImpact.Terms.PLAIN);
   }
 
-  private ChangeAnalysis analyze(String text) {
-    return ChangeAnalysis.of(store.local(), "n", edit(text));
-  }
-
   @Test
   void aSyntaxErrorIsInvalidAndItsRollbackIsAHarm() {
     write(BROKEN);
@@ -100,7 +97,7 @@ class EnvFileReadersTest extends ProcessFixture {
     assertTrue(processes().all().get(0).isEnded());
 
     assertEquals(1, impactOf(BROKEN).onStopped().failures().size());
-    assertEquals(List.of(), analyze(BROKEN).regressions());
+    assertEquals(List.of(), Regressions.of(store.local(), "n", edit(BROKEN)).found());
     assertInstanceOf(WriteResult.Written.class, write(BROKEN));
   }
 
@@ -114,16 +111,18 @@ class EnvFileReadersTest extends ProcessFixture {
   void aPlanHasTheChangedAndTheLostKeys() {
     startProcess(true);
     String next = "A=2\nB=$A";
+    ChangeImpact impact = impactOf(next);
+    ShownValues values = impact.values(item -> false);
 
     assertEquals(
         List.of(
-            new ChangeAnalysis.ValueChange("A", "1", "2"),
-            new ChangeAnalysis.ValueChange("B", "1", "2"),
-            new ChangeAnalysis.ValueChange("C", "3", null)),
-        analyze(next).compare(CART).effect().keys());
+            new ValueChange("A", "1", "2"),
+            new ValueChange("B", "1", "2"),
+            new ValueChange("C", "3", null)),
+        values.effectOn(CART).keys());
     assertEquals(
         List.of(List.of("C")),
-        LostKeys.of(impactOf(next), RevealedEnvFiles.NONE).found().stream()
+        LostKeys.of(impact, values).found().stream()
             .map(LostKeys.Loss::keys)
             .toList());
   }

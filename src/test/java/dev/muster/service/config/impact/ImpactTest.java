@@ -5,13 +5,14 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.muster.access.permission.Address;
-import dev.muster.config.application.ChangeAnalysis;
-import dev.muster.config.application.RevealedEnvFiles;
+import dev.muster.config.check.ChangeImpact;
 import dev.muster.config.effective.Preview.Edit;
 import dev.muster.config.effective.ShopNamespace;
 import dev.muster.config.effective.layer.EffectiveLimits;
 import dev.muster.config.item.Content;
 import dev.muster.config.item.ItemMetadata;
+import dev.muster.config.secret.MasterKeys;
+import dev.muster.config.secret.Secrets;
 import dev.muster.service.Addresses;
 import dev.muster.service.config.impact.Impact.AffectedInstance;
 import dev.muster.service.config.impact.Impact.ApplicationChange;
@@ -42,8 +43,9 @@ class ImpactTest {
   }
 
   private Impact impact(Predicate<Address> mayRead, List<Edit> edits) {
-    var analysis = ChangeAnalysis.of(shop.state(), "shop", edits);
-    return new ImpactSearch(shop.state(), "shop", analysis, RevealedEnvFiles.NONE, mayRead).run();
+    var secrets = new Secrets(MasterKeys.NONE);
+    var impact = new ChangeImpact(shop.state(), "shop", edits, secrets, ChangeImpact.Terms.PLAIN);
+    return new ImpactSearch(impact.applications(), impact.values(item -> false), mayRead).run();
   }
 
   private List<String> lines(Edit... edits) {
