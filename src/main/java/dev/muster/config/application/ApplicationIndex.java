@@ -145,7 +145,10 @@ public final class ApplicationIndex {
 
   /** Returns the entries that read one of some items, or would if it existed. */
   Stream<IndexedApplication> affectedBy(Collection<String> items) {
-    return entries(items.stream().flatMap(data.readers()::dependingOn).distinct());
+    return entries(
+        Stream.concat(items.stream(), Stream.of(IndexedApplication.ANY_ITEM))
+            .flatMap(data.readers()::dependingOn)
+            .distinct());
   }
 
   /** Returns the entries that read a secret, sorted by name. */

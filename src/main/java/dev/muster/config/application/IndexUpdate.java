@@ -127,7 +127,7 @@ final class IndexUpdate {
   private Result to(Inputs inputs) {
     ItemWrite.between(base.inputs.items, inputs.items, Integer.MAX_VALUE).forEach(this::follow);
     followRecords(base.inputs, inputs);
-    readers.dependingOn(ReaderIndex.ANY_ITEM).forEach(stale::add); // A limit has ended their scans.
+    readers.dependingOn(IndexedApplication.ANY_ITEM).forEach(stale::add);
 
     // The defaults come first, because their profiles help to tell the other files apart.
     if (stale.remove(LayerName.DEFAULTS) || scanned.isEmpty()) {
@@ -154,6 +154,7 @@ final class IndexUpdate {
     Node node = write.after();
     readers
         .dependingOn(item)
+        .filter(not(stale::contains))
         .filter(name -> node == null || !hasOnlyNewValues(entry(name), item, node))
         .forEach(stale::add);
     String stem = names.stemOf(item);

@@ -19,7 +19,7 @@ import java.util.stream.Stream;
  * @param outlines those of the items that its scan parsed; empty if their values mattered too
  * @param hasReads whether it has any {@link ObservedRead}
  * @param hasSecret whether a file is a secret, whose includes the index cannot see
- * @param stems its key in the {@link ReaderIndex}
+ * @param stems what it depends on, for the {@link ReaderIndex}
  */
 public record IndexedApplication(
     Application application,
@@ -30,13 +30,16 @@ public record IndexedApplication(
     boolean hasReads,
     boolean hasSecret,
     Set<String> stems) {
+  /** Replaces the stems after an incomplete scan. It is looked up like an item's name. */
+  static final String ANY_ITEM = "*";
+
   public String name() {
     return application.name();
   }
 
   /** Returns false if a limit has ended the scan, so that the application may read any item. */
   boolean isComplete() {
-    return !stems.contains(ReaderIndex.ANY_ITEM);
+    return !stems.contains(ANY_ITEM);
   }
 
   boolean reads(String item) {

@@ -2,8 +2,6 @@ package dev.muster.config.application;
 
 import dev.muster.config.effective.layer.RepositoryLayout;
 import dev.muster.config.effective.search.Footprint;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -20,9 +18,6 @@ import org.pcollections.PSet;
  * @param <R> identifies a reader: an application's name, or the request of a running process
  */
 public record ReaderIndex<R>(PMap<R, Set<String>> byReader, PMap<String, PSet<R>> byStem) {
-  /** The stem of a reader whose searches are unknown, so that it may read any item. */
-  static final String ANY_ITEM = "*";
-
   public static <R> ReaderIndex<R> empty() {
     return new ReaderIndex<>(HashTreePMap.empty(), HashTreePMap.empty());
   }
@@ -57,18 +52,12 @@ public record ReaderIndex<R>(PMap<R, Set<String>> byReader, PMap<String, PSet<R>
 
   /** Returns the readers that a write to an item may affect, with repetitions. */
   public Stream<R> dependingOn(String item) {
-    return stemsOf(item).stream().flatMap(stem -> readersOf(byStem, stem).stream());
+    return Footprint.stemsOf(item).stream().flatMap(stem -> readersOf(byStem, stem).stream());
   }
 
   /** Returns whether a write to an item may affect any reader. Fast enough for an event loop. */
   public boolean dependsOn(String item) {
-    return !byStem.isEmpty() && stemsOf(item).stream().anyMatch(byStem::containsKey);
-  }
-
-  private static List<String> stemsOf(String item) {
-    List<String> stems = new ArrayList<>(Footprint.stemsOf(item));
-    stems.add(ANY_ITEM);
-    return stems;
+    return !byStem.isEmpty() && Footprint.stemsOf(item).stream().anyMatch(byStem::containsKey);
   }
 
   private static <R> PSet<R> readersOf(PMap<String, PSet<R>> byStem, String stem) {

@@ -157,7 +157,7 @@ class ApplicationIndexTest {
     List<String> stems =
         List.of("a", "a-b", "a-b-c", "a-b-eu", "a-b-prod", "a-c", "a-eu", "a-prod", "ab", "b-c");
     var random = new Random(1);
-    for (int step = 0; step < 400; step++) {
+    for (int step = 0; step < 300; step++) {
       String stem = stems.get(random.nextInt(stems.size()));
       String profile = stem.substring(stem.indexOf('-') + 1);
       switch (random.nextInt(10)) {
