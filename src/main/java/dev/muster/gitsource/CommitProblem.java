@@ -1,8 +1,8 @@
 package dev.muster.gitsource;
 
 import dev.muster.config.DisplayText;
-import dev.muster.config.check.Verdict.Failure;
 import dev.muster.config.change.Blocker;
+import dev.muster.config.check.Verdict.Failure;
 import dev.muster.error.ErrorCode;
 import dev.muster.error.MusterException;
 import dev.muster.gitsource.SourceStatus.FileProblem;

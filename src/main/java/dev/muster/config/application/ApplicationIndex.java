@@ -64,7 +64,8 @@ public final class ApplicationIndex {
         .asMap()
         .compute(
             settings,
-            (key, latest) -> latest == null ? build(state, namespace) : latest.at(state, namespace));
+            (key, latest) ->
+                latest == null ? build(state, namespace) : latest.at(state, namespace));
   }
 
   /** Builds an index from nothing, without the cache. */
@@ -163,8 +164,7 @@ public final class ApplicationIndex {
 
   /** Returns whether a limit has left out an application or some of its files. */
   public boolean isTruncated() {
-    return data.lacksApplications()
-        || !entries().allMatch(IndexedApplication::isComplete);
+    return data.lacksApplications() || !entries().allMatch(IndexedApplication::isComplete);
   }
 
   /** Returns whether the namespace has more applications than the index holds. */

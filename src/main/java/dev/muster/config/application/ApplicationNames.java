@@ -98,7 +98,10 @@ public record ApplicationNames(
     PMap<String, Boolean> old = filesOf(stem);
     PMap<String, Boolean> own = isData == null ? old.minus(item) : old.plus(item, isData);
     return new ApplicationNames(
-        layout, own.isEmpty() ? files.minus(stem) : files.plus(stem, own), recorded, sharedProfiles);
+        layout,
+        own.isEmpty() ? files.minus(stem) : files.plus(stem, own),
+        recorded,
+        sharedProfiles);
   }
 
   ApplicationNames withRecorded(String name, boolean isRecorded) {
@@ -152,11 +155,13 @@ public record ApplicationNames(
       filesOf(stem)
           .forEach((item, isData) ->
               sorted.add(
-                  new File(item, Objects.requireNonNull(LayerName.parse(layout.pathOf(item))), isData)));
+                  new File(
+                      item, Objects.requireNonNull(LayerName.parse(layout.pathOf(item))), isData)));
     }
     // Unambiguous and short names come first, because they help to split the longer ones.
     sorted.sort(
-        Comparator.<File>comparingInt(file -> isAmbiguous(file.name) ? file.name.base().length() : 0)
+        Comparator.<File>comparingInt(
+                file -> isAmbiguous(file.name) ? file.name.base().length() : 0)
             .thenComparing(File::item));
 
     // order-service-prod.yml implies an application order-service, not a profile of order.

@@ -120,7 +120,9 @@ final class ApplicationScan implements Viewer {
             : List.copyOf(outlines),
         !reads.isEmpty(),
         hasSecret,
-        budget.hasRefused() ? Set.of(IndexedApplication.ANY_ITEM) : ReaderIndex.stems(stems.stream()));
+        budget.hasRefused()
+            ? Set.of(IndexedApplication.ANY_ITEM)
+            : ReaderIndex.stems(stems.stream()));
   }
 
   private void addOwn(ClientSpec client, String item) {

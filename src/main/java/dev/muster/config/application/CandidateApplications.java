@@ -93,8 +93,8 @@ public final class CandidateApplications {
   public boolean hasKnownReaders() {
     return isExhaustive
         && entries.stream()
-            .allMatch(entry ->
-                entry.isComplete() && (entry.requests().isEmpty() || !lacksReads(entry)));
+            .allMatch(
+                entry -> entry.isComplete() && (entry.requests().isEmpty() || !lacksReads(entry)));
   }
 
   private boolean lacksReads(IndexedApplication entry) {

@@ -2,7 +2,6 @@ package dev.muster.config.application;
 
 import static java.util.function.Predicate.not;
 
-import dev.muster.store.namespace.Segments;
 import dev.muster.config.ChangedChildren;
 import dev.muster.config.NodeCache;
 import dev.muster.config.effective.layer.ClientSpec;
@@ -12,6 +11,7 @@ import dev.muster.config.effective.layer.RepositoryLayout;
 import dev.muster.store.core.Node;
 import dev.muster.store.core.State;
 import dev.muster.store.namespace.NamespaceNodes;
+import dev.muster.store.namespace.Segments;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
@@ -113,7 +113,8 @@ final class IndexUpdate {
       return other;
     }
     RepositoryLayout layout = RepositoryLayout.of(state, namespace);
-    Result base = other != null && other.names.layout().equals(layout) ? other : Result.empty(layout);
+    Result base =
+        other != null && other.names.layout().equals(layout) ? other : Result.empty(layout);
     return new IndexUpdate(state, namespace, base).to(inputs);
   }
 
@@ -167,12 +168,15 @@ final class IndexUpdate {
     }
   }
 
-  /** Returns whether an application has parsed an item, and its new version has the same outline. */
+  /**
+   * Returns whether an application has parsed an item, and its new version has the same outline.
+   */
   private boolean hasOnlyNewValues(IndexedApplication entry, String item, Node node) {
     List<Outline> outlines =
         entry.outlines().stream().filter(outline -> outline.item().equals(item)).toList();
     return !outlines.isEmpty()
-        && outlines.stream().allMatch(old -> old.equals(budget.outline(old.isSpring(), item, node)));
+        && outlines.stream()
+            .allMatch(old -> old.equals(budget.outline(old.isSpring(), item, node)));
   }
 
   private boolean isData(String item, Node node) {

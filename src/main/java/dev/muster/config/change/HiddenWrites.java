@@ -1,7 +1,7 @@
 package dev.muster.config.change;
 
-import dev.muster.config.WriteResult.Rejected;
 import dev.muster.config.RejectedWriteException;
+import dev.muster.config.WriteResult.Rejected;
 import dev.muster.config.change.Plan.Step;
 import dev.muster.config.effective.layer.LayerName;
 import dev.muster.config.effective.parse.ParsedItem;
@@ -50,7 +50,8 @@ final class HiddenWrites {
   }
 
   /** Checks a new item against the files that win over it, highest precedence first. */
-  private static void check(String item, Content content, SequencedMap<String, ParsedItem> winners) {
+  private static void check(
+      String item, Content content, SequencedMap<String, ParsedItem> winners) {
     String overriding = null;
     for (Section section : ParsedItemCache.SHARED.parse(item, content).sections()) {
       Map<String, Property> visible = new HashMap<>(section.properties());

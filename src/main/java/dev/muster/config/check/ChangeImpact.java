@@ -28,10 +28,10 @@ import org.jspecify.annotations.Nullable;
  * from here, and each part is computed when the first of them needs it. Its cost follows those
  * readers, and not the size of the namespace. For one worker at a time.
  *
- * <p>It finds the readers through {@link RunningReads} and {@link CandidateApplications}, and makes a {@link
- * Comparison} of each one's configuration. {@link ReaderCheck} turns those into harms, and {@link
- * ShownValues} into the keys of the plan and of the warnings. They differ only in what they may
- * know of a secret.
+ * <p>It finds the readers through {@link RunningReads} and {@link CandidateApplications}, and makes
+ * a {@link Comparison} of each one's configuration. {@link ReaderCheck} turns those into harms, and
+ * {@link ShownValues} into the keys of the plan and of the warnings. They differ only in what they
+ * may know of a secret.
  */
 public final class ChangeImpact {
   final State state;

@@ -7,7 +7,6 @@ import dev.muster.config.effective.merge.PartialConfig;
 import dev.muster.config.rollout.Rollout;
 import dev.muster.error.MusterException;
 import dev.muster.format.diff.MovedEntries;
-import dev.muster.supervision.run.Failure;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;

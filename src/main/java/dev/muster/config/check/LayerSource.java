@@ -98,7 +98,8 @@ final class LayerSource {
 
   /** Returns the items after a change. */
   LayerSource after(PreviewedChange change) {
-    return new LayerSource(change.after(), namespace, secrets, standIns, isHidden, change.secrets(), budget);
+    return new LayerSource(
+        change.after(), namespace, secrets, standIns, isHidden, change.secrets(), budget);
   }
 
   /** Returns a search for the grants that processes lack to read these items. */

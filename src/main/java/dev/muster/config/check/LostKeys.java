@@ -80,7 +80,8 @@ public record LostKeys(Set<Loss> found, boolean isComplete) {
     /** In YAML, a key has no value if that is unquoted and starts with an ampersand or a hash. */
     boolean addsWithoutValue(String key) {
       return adding(key)
-          .anyMatch(at -> Objects.requireNonNull(at.properties().get(key)).kind() == ValueKind.NULL);
+          .anyMatch(
+              at -> Objects.requireNonNull(at.properties().get(key)).kind() == ValueKind.NULL);
     }
 
     Stream<Move> moves(String key) {
@@ -188,7 +189,9 @@ public record LostKeys(Set<Loss> found, boolean isComplete) {
   private static Stream<String> directReaders(ChangeImpact impact, String item) {
     return ProcessIndex.of(impact.state, impact.namespace).running(Set.of(item), Set.of()).stream()
         .filter(process ->
-            process.readings().anyMatch(at -> !at.isEffective() && at.revisions().containsKey(item)))
+            process
+                .readings()
+                .anyMatch(at -> !at.isEffective() && at.revisions().containsKey(item)))
         .map(process -> Objects.requireNonNullElse(process.application(), ""))
         .distinct();
   }

@@ -62,7 +62,8 @@ final class RunningReads {
     static Search of(ClientSpec request, List<Load> loads) {
       return new Search(
           ReaderIndex.stems(
-              loads.stream().flatMap(load -> Stream.concat(load.items.stream(), load.stems.stream()))),
+              loads.stream()
+                  .flatMap(load -> Stream.concat(load.items.stream(), load.stems.stream()))),
           !request.envFiles().isEmpty() || loads.stream().anyMatch(Load::dependsOnValues));
     }
   }
@@ -196,7 +197,12 @@ final class RunningReads {
     }
     var current =
         new RunningReads(
-            namespace, items, earlier.rollouts, earlier.canaries, earlier.requests, earlier.searches);
+            namespace,
+            items,
+            earlier.rollouts,
+            earlier.canaries,
+            earlier.requests,
+            earlier.searches);
     LATEST.put(key, current);
     return current;
   }

@@ -137,7 +137,8 @@ public final class ShownValues {
       return List.of();
     }
     ClientSpec rules =
-        ClientSpec.of(change.namespace(), LayerName.DEFAULTS, List.of()).withEnvFiles(List.of(item));
+        ClientSpec.of(change.namespace(), LayerName.DEFAULTS, List.of())
+            .withEnvFiles(List.of(item));
     try {
       return Stream.of(withEnvFiles.before, withEnvFiles.after)
           .map(source -> {

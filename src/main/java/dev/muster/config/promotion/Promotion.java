@@ -73,12 +73,13 @@ public record Promotion(List<ItemChange> changes, List<String> warnings) {
     Content empty = new Content(existing.get(0).type(), Bytes.EMPTY);
     Content from = source == null ? empty : Content.of(source);
     Content to = target == null ? empty : Content.of(target);
-    ItemEdit put = ItemEdits.put(
-        pick.keys().isEmpty() ? from : copyKeys(pick, from, to, keyCopy),
-        source != null && target == null
-            ? MetadataChange.replaceAll(ItemMetadata.of(source.attributes()))
-            : MetadataChange.NONE,
-        Validation.UNLESS_BLANK);
+    ItemEdit put =
+        ItemEdits.put(
+            pick.keys().isEmpty() ? from : copyKeys(pick, from, to, keyCopy),
+            source != null && target == null
+                ? MetadataChange.replaceAll(ItemMetadata.of(source.attributes()))
+                : MetadataChange.NONE,
+            Validation.UNLESS_BLANK);
     return pick.keys().isEmpty() ? put : ItemEdits.partial(put);
   }
 

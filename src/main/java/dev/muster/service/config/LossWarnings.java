@@ -34,12 +34,7 @@ public final class LossWarnings {
           && (loss.application().isEmpty() || visible.includes(loss.application()))
           && loss.items().stream()
               .allMatch(item -> call.isAllowed(Verb.READ, Addresses.item(namespace, item)))) {
-        warnings.add(
-            subject(loss)
-                + " "
-                + effect(loss, values)
-                + "."
-                + cause(loss.move()));
+        warnings.add(subject(loss) + " " + effect(loss, values) + "." + cause(loss.move()));
       }
     }
     if (warnings.size() < lost.found().size()) {
@@ -59,8 +54,7 @@ public final class LossWarnings {
         + (loss.profiles().isEmpty() ? "" : " with profile " + String.join(",", loss.profiles()));
   }
 
-  private static String effect(
-      Loss loss, ShownValues values) {
+  private static String effect(Loss loss, ShownValues values) {
     List<String> effects = new ArrayList<>();
     if (!loss.keys().isEmpty()) {
       effects.add("lose " + named(loss.keys()));

@@ -48,7 +48,8 @@ public class PublishWarnings {
     List<String> effects =
         checked.wasAnalyzed()
             ? AnalysisPermits.tryRun(
-                    WAIT_MAX, () -> ofReaders(call, plan, valuesFor(call, plan), !plan.impact().isInert()))
+                    WAIT_MAX,
+                    () -> ofReaders(call, plan, valuesFor(call, plan), !plan.impact().isInert()))
                 .orElse(List.of(BUSY))
             : List.of();
     return concat(effects, ofContents(call, plan));
@@ -96,7 +97,8 @@ public class PublishWarnings {
     boolean isComplete =
         verdicts.stream().allMatch(Verdict::isComplete) && impact.applications().isComplete();
     return concat(
-        List.copyOf(byError.values()), isComplete ? List.of() : List.of(CandidateApplications.INCOMPLETE));
+        List.copyOf(byError.values()),
+        isComplete ? List.of() : List.of(CandidateApplications.INCOMPLETE));
   }
 
   private static String describe(Call call, Verdict.Failure failure) {

@@ -211,7 +211,10 @@ class ApplicationIndexSeedsTest {
     var impact = new ChangeImpact(before, NS, all, secrets, ChangeImpact.Terms.PLAIN);
     ShownValues shown = impact.values(item -> false);
     Set<String> candidates = new HashSet<>();
-    impact.applications().all().forEach(candidate -> candidates.add(candidate.application().name()));
+    impact
+        .applications()
+        .all()
+        .forEach(candidate -> candidates.add(candidate.application().name()));
     for (IndexedApplication entry : ApplicationIndex.build(before, NS).entries().toList()) {
       for (ClientSpec client : clients(entry)) {
         Map<String, String> old = values(before, client);
@@ -225,7 +228,9 @@ class ApplicationIndexSeedsTest {
             assertEquals(diff(old == null ? Map.of() : old, now), effect.keys(), client::toString);
           } else if (keepsRules(after, entry) && keepsAnItem(after, entry)) {
             regressions++;
-            assertFalse(Regressions.of(before, NS, all).found().isEmpty(), () -> client + " " + edits.keySet());
+            assertFalse(
+                Regressions.of(before, NS, all).found().isEmpty(),
+                () -> client + " " + edits.keySet());
           }
         }
       }

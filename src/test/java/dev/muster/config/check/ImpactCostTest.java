@@ -109,7 +109,8 @@ class ImpactCostTest {
       }
       case ADOPTION -> PlanReaders.of(state, "n", Set.of(ITEM));
       case CREATION -> {
-        var edit = ItemEdits.put(content(NEW_ITEM, "url: qa"), MetadataChange.NONE, Validation.STRICT);
+        var edit =
+            ItemEdits.put(content(NEW_ITEM, "url: qa"), MetadataChange.NONE, Validation.STRICT);
         yield examine(fixture, List.of(new ItemChange(NEW_ITEM, edit)), plan -> List.of());
       }
       case DELETION ->
@@ -127,9 +128,7 @@ class ImpactCostTest {
     ShownValues values = plan.impact().values(item -> false);
     assertEquals(Set.of(), LostKeys.of(plan.impact(), values).found());
     assertEquals(Set.of(), plan.isRollback() ? PastStates.mixedBy(plan) : Set.of());
-    var search =
-        new ImpactSearch(
-            plan.impact().applications(), values, at -> true);
+    var search = new ImpactSearch(plan.impact().applications(), values, at -> true);
     assertEquals(1, search.run().applications().size());
     return PlanReaders.of(plan).readers();
   }

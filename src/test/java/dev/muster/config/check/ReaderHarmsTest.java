@@ -311,11 +311,13 @@ class ReaderHarmsTest {
         proposal -> fixture.requests.create("n", List.of(proposal), "ann", ANYONE).join();
     String item = "cart-prod.yaml";
     assertHarms(
-        "empty", open.apply(new Proposal(item, content(item, ""), MetadataChange.NONE, null, null)));
+        "empty",
+        open.apply(new Proposal(item, content(item, ""), MetadataChange.NONE, null, null)));
 
     var removal = new Proposal.PropertyEdit(new ValueEdit("db", null, DocumentChoice.ANY), false);
     assertHarms(
-        "", open.apply(new Proposal(item, null, MetadataChange.NONE, null, null, List.of(removal))));
+        "",
+        open.apply(new Proposal(item, null, MetadataChange.NONE, null, null, List.of(removal))));
     var ann = new ChangeRequests.Actor("ann", any -> {});
     assertHarms("", fixture.requests.publish("n", 1, ann, null).join());
     assertFalse(Configs.find(fixture.store.local(), "n", item).data().utf8().contains("db"));
@@ -325,7 +327,10 @@ class ReaderHarmsTest {
   void aPromotionMayRemoveTheLastKeyOnlyByNamingIt() {
     String item = "cart-prod.yaml";
     new Namespaces(fixture.store).put("stage", "", NONE).join();
-    fixture.items.put("stage", item, content(item, "# none"), MetadataChange.NONE, ANYONE, NONE).join();
+    fixture
+        .items
+        .put("stage", item, content(item, "# none"), MetadataChange.NONE, ANYONE, NONE)
+        .join();
     Function<Pick, WriteResult> promote =
         pick -> {
           var promotion = Promotion.of(fixture.store.local(), "stage", "n", List.of(pick));

@@ -57,7 +57,10 @@ public final class ImpactSearch {
 
   /** What the plan shows of an effect, with the secrets that may override its keys. */
   private record Shown(
-      List<ValueChange> edits, List<String> secrets, List<String> withheld, @Nullable String problem) {}
+      List<ValueChange> edits,
+      List<String> secrets,
+      List<String> withheld,
+      @Nullable String problem) {}
 
   /** An effect, and the fewest labels that lead to it. */
   private record Outcome(SortedMap<String, String> labels, Shown shown) {
@@ -69,7 +72,8 @@ public final class ImpactSearch {
   /** The clients of one application that have the same outcome. */
   private record Clients(Set<String> profiles, Set<SortedMap<String, String>> labelSets) {}
 
-  public ImpactSearch(CandidateApplications candidates, ShownValues values, Predicate<Address> mayRead) {
+  public ImpactSearch(
+      CandidateApplications candidates, ShownValues values, Predicate<Address> mayRead) {
     this.state = candidates.change().before();
     this.namespace = candidates.change().namespace();
     this.candidates = candidates;
@@ -107,7 +111,8 @@ public final class ImpactSearch {
   }
 
   private @Nullable Node readableService(String name) {
-    return candidates.registered().contains(name) && mayRead.test(Addresses.service(namespace, name))
+    return candidates.registered().contains(name)
+            && mayRead.test(Addresses.service(namespace, name))
         ? state.tree().find(NamespaceNodes.services(namespace).child(name))
         : null;
   }
@@ -156,7 +161,8 @@ public final class ImpactSearch {
   }
 
   /** Returns null if the process's profiles are unknown, or not among the compared ones. */
-  private @Nullable Set<String> requestedProfiles(IndexedApplication candidate, ClientProcess process) {
+  private @Nullable Set<String> requestedProfiles(
+      IndexedApplication candidate, ClientProcess process) {
     List<String> compared = candidate.clients().stream().map(ImpactSearch::profilesOf).toList();
     Set<String> requested =
         process
@@ -191,7 +197,10 @@ public final class ImpactSearch {
           truncated = true;
           continue;
         }
-        Outcome own = new Outcome(labels, new Shown(effect.edits(), effect.secrets(), withheld(effect), effect.problem()));
+        Outcome own =
+            new Outcome(
+                labels,
+                new Shown(effect.edits(), effect.secrets(), withheld(effect), effect.problem()));
         Outcome outcome = outcomes.stream().filter(o -> o.covers(own)).findFirst().orElse(own);
         outcomes.add(outcome);
         Clients clients =
@@ -218,7 +227,10 @@ public final class ImpactSearch {
   }
 
   private ApplicationChange entry(
-      IndexedApplication candidate, Outcome outcome, Clients clients, List<AffectedInstance> affected) {
+      IndexedApplication candidate,
+      Outcome outcome,
+      Clients clients,
+      List<AffectedInstance> affected) {
     Shown shown = outcome.shown;
     boolean mayRestart = mayRestart(candidate, clients.profiles);
 

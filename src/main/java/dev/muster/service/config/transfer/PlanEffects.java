@@ -70,7 +70,8 @@ public class PlanEffects {
       ShownValues values = PublishWarnings.valuesFor(call, plan);
       return new Effects(
           concat(warnings.ofReaders(call, plan, values, depth == Depth.ALL), ofItems),
-          new ImpactSearch(plan.impact().applications(), values, at -> call.isAllowed(Verb.READ, at))
+          new ImpactSearch(
+                  plan.impact().applications(), values, at -> call.isAllowed(Verb.READ, at))
               .run());
     });
   }
