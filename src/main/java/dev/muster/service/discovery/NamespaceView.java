@@ -55,6 +55,12 @@ public final class NamespaceView extends CatalogView {
     return servicesOf(state.tree().instances().withIdPrefix(namespace, prefix));
   }
 
+  /** Like {@link #servicesWithId}, for all ids that end with {@code :name}. Scans the ids. */
+  public Stream<ServiceView> servicesWithIdSuffix(String suffix) {
+    Stream<Path> all = state.tree().instances().withIdPrefix(namespace, "");
+    return servicesOf(all.filter(instance -> instance.name().endsWith(suffix)));
+  }
+
   /** Returns whether more than so many instances and node records have an id with the prefix. */
   public boolean hasMoreIdsThan(int count, String prefix) {
     return state.tree().instances().withIdPrefix(namespace, prefix).limit(count + 1L).count()

@@ -78,6 +78,28 @@ class ConsulDiscoveryTest {
   }
 
   @Test
+  void aDeregistrationFromAnotherHostNamesTheNode() {
+    put(
+        "catalog/register",
+        "{'Node':'db-1','Address':'10.0.0.1','Service':{'ID':'my db','Service':'db'}}");
+    String elsewhere = refusedDeregistration("my db");
+    assertTrue(
+        elsewhere.contains("node db-1") && elsewhere.contains("catalog/deregister"), elsewhere);
+    assertEquals(
+        "Unknown service ID \"db\" on node 127.0.0.1.", refusedDeregistration("db").strip());
+    put("catalog/deregister", "{'Node':'db-1','ServiceID':'my db'}");
+    assertEquals(List.of(), json("catalog/service/db").getList("Node"));
+  }
+
+  private String refusedDeregistration(String id) {
+    return RestAssured.put(path("agent/service/deregister/" + id))
+        .then()
+        .statusCode(404)
+        .extract()
+        .asString();
+  }
+
+  @Test
   @DisabledOnOs(value = OS.MAC, disabledReason = "127.0.0.2 is not a local address")
   void aRestartAtANewClientAddressReplacesItsRegistration() throws IOException {
     String service = "{'ID':'w','Name':'web','Address':'10.0.0.5','Port':80}";

@@ -68,7 +68,7 @@ public record CheckDefinition(
   /** Unlike {@code java.net.URI}, this accepts the underscores in container names. */
   private static final Pattern TARGET =
       Pattern.compile(
-          "(?:(?<scheme>https?)://)?(?:(?<user>[^/@]*)@)?(?:\\[(?<ipv6>[^]]+)]|(?<host>[^:/?#]*))(?::(?<port>\\d{1,5}))?(?<path>[/?][^#]*)?(?:#.*)?",
+          "(?:(?<scheme>https?)://)?(?:(?<user>[^/@]*)@)?(?<authority>(?:\\[(?<ipv6>[^]]+)]|(?<host>[^:/?#]*))(?::(?<port>\\d{1,5}))?)(?<path>[/?][^#]*)?(?:#.*)?",
           Pattern.CASE_INSENSITIVE);
 
   private static final Pattern UNESCAPED = Pattern.compile("[ \\P{ASCII}]+");
@@ -151,7 +151,7 @@ public record CheckDefinition(
         settings,
         escape(path.startsWith("/") ? path : "/" + path),
         or(method, "GET").toUpperCase(Locale.ROOT),
-        headers(target.group("user")),
+        headers(target),
         StatusRanges.SUCCESS,
         null,
         isHttps(target) ? tls() : null,
@@ -171,8 +171,12 @@ public record CheckDefinition(
     return "https".equalsIgnoreCase(target.group("scheme"));
   }
 
+  private static String host(Matcher target) {
+    return or(target.group("ipv6"), or(target.group("host"), "")).toLowerCase(Locale.ROOT);
+  }
+
   private static TargetPort targetPort(Matcher target, String address) {
-    String host = or(target.group("ipv6"), or(target.group("host"), "")).toLowerCase(Locale.ROOT);
+    String host = host(target);
     if (target.group("port") == null && target.group("scheme") == null) {
       if (!host.isEmpty()) {
         throw MusterException.invalidField("Check", "needs a port after '" + host + "'");
@@ -206,7 +210,8 @@ public record CheckDefinition(
         false);
   }
 
-  private SortedMap<String, String> headers(@Nullable String userInfo) {
+  private SortedMap<String, String> headers(Matcher target) {
+    String userInfo = target.group("user");
     TreeMap<String, String> headers = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
     if (userInfo != null) {
       byte[] credentials =
@@ -219,6 +224,10 @@ public record CheckDefinition(
           (field, values) -> headers.put(field, String.join(", ", GoFields.list(values))));
     }
     headers.putIfAbsent("User-Agent", USER_AGENT);
+    if (!host(target).isEmpty() && AGENT_HOSTS.contains(host(target))) {
+      // The probe goes to the instance's address, but the service expects the URL's host.
+      headers.putIfAbsent("Host", target.group("authority"));
+    }
     // Consul accepts headers such as "Connection: close", and its HTTP client then sets its own.
     CheckSpec.Http.RESERVED_HEADERS.forEach(headers::remove);
     return headers;

@@ -122,7 +122,10 @@ class AgentWriteRoutes implements ConsulRoutes {
     return agent
         .reader()
         .view(id)
-        .call(view -> agent.deregister(view, agent.reader().requireService(view, id)))
+        .call(view ->
+            view.service(id)
+                .map(service -> agent.deregister(view, service))
+                .orElseGet(() -> agent.reader().refuseDeregistration(id)))
         .call(agent::propagateChecks);
   }
 

@@ -1,13 +1,17 @@
 package dev.muster.protocol.consul.agent;
 
 import dev.muster.compat.consul.agent.AgentService;
+import dev.muster.compat.consul.agent.InstanceIds;
 import dev.muster.compat.consul.agent.NodeView;
 import dev.muster.compat.consul.agent.ServiceEntry;
+import dev.muster.error.ErrorCode;
+import dev.muster.error.MusterException;
 import dev.muster.service.Call;
 import dev.muster.service.Versioned;
 import dev.muster.service.discovery.NamespaceView;
 import dev.muster.service.watch.ReadOptions;
 import io.smallrye.mutiny.Uni;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -15,6 +19,7 @@ import org.jspecify.annotations.Nullable;
 /** Finds the services, checks and records of one node on behalf of one request. */
 final class NodeReader {
   static final String DEFAULT_CHECK_PREFIX = "service:";
+  private static final int NAMED_NODES_MAX = 5;
 
   private final AgentService agents;
   private final Call call;
@@ -39,11 +44,38 @@ final class NodeReader {
   }
 
   Uni<ServiceEntry> service(String id) {
-    return view(id).map(view -> requireService(view, id));
+    return view(id)
+        .map(view ->
+            view.service(id).orElseThrow(() -> NodeAgent.unknownIdError("service", id, node)));
   }
 
-  ServiceEntry requireService(NodeView view, String id) {
-    return view.service(id).orElseThrow(() -> NodeAgent.unknownIdError("service", id, node));
+  /**
+   * Fails the deregistration of a service that this node lacks, and names the nodes that have it.
+   */
+  Uni<Void> refuseDeregistration(String id) {
+    MusterException unknown = NodeAgent.unknownIdError("service", id, node);
+    return agents
+        .locate(call, namespace, ReadOptions.LOCAL, view -> nodesWith(view, id))
+        .map(Versioned::get)
+        .onItem()
+        .failWith(nodes ->
+            nodes.isEmpty()
+                ? unknown
+                : new MusterException(
+                    ErrorCode.UNKNOWN_INSTANCE,
+                    "%s It is registered on node %s. To remove it from another host, send its Node and ServiceID to PUT /v1/catalog/deregister."
+                        .formatted(unknown.detail(), String.join(", ", nodes))))
+        .replaceWithVoid();
+  }
+
+  private static List<String> nodesWith(NamespaceView view, String id) {
+    return view.servicesWithIdSuffix(":" + InstanceIds.escape(id))
+        .flatMap(ServiceEntry::all)
+        .filter(entry -> entry.id().equals(id))
+        .map(ServiceEntry::node)
+        .distinct()
+        .limit(NAMED_NODES_MAX)
+        .toList();
   }
 
   /**

@@ -46,6 +46,20 @@ class CheckDefinitionTest {
     assertEquals(url.startsWith("https"), http.tls() != null);
   }
 
+  @ParameterizedTest
+  @CsvSource(
+      quoteCharacter = '"',
+      value = {
+        "'HTTP':'http://a:b@localhost:81/x', localhost:81",
+        "'HTTP':'http://[::1]/', [::1]",
+        "\"'HTTP':'http://localhost','Header':{'host':['mine']}\", mine",
+        "'HTTP':'http://app:81',",
+        "'HTTP':'/health',"
+      })
+  void theHostHeaderIsTheUrlsAlsoIfTheProbeGoesToTheInstance(String fields, String host) {
+    assertEquals(host, ((CheckSpec.Http) spec(fields)).headers().get("host"));
+  }
+
   @Test
   void turnsCredentialsIntoAHeader() {
     var http = (CheckSpec.Http) spec("'HTTP':'http://a:b@app','Header':{'X-A':['1','2']}");
