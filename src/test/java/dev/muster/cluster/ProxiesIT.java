@@ -213,7 +213,7 @@ class ProxiesIT {
     Proxy proxy = new Proxy("nginx", "nginx.conf", 502);
     Path home = proxy.file.getParent();
     Files.writeString(
-        Files.createDirectory(home.resolve("conf.d")).resolve("paths.conf"),
+        Files.createDirectory(home.resolve("muster.d")).resolve("paths.conf"),
         """
         access_log off;
         client_body_temp_path temp;
@@ -259,7 +259,9 @@ class ProxiesIT {
       this.name = name;
       this.file = Files.createDirectory(directory.resolve(name)).resolve(fileName);
       this.statusWithoutInstances = statusWithoutInstances;
-      String values = "service=cart\nlisten=" + uri.getAuthority();
+      String values =
+          "service=cart\nlisten=%s\n%s.generation-port=%d"
+              .formatted(uri.getAuthority(), name, Ports.free());
       CLIENT
           .put(
               node.uri(),

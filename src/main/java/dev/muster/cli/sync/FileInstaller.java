@@ -3,9 +3,9 @@ package dev.muster.cli.sync;
 import dev.muster.cli.api.ApiClient;
 import dev.muster.cli.output.Terminal;
 import dev.muster.cli.sync.SyncSource.Snapshot;
-import dev.muster.file.StagedFile;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -55,7 +55,10 @@ final class FileInstaller {
   @Nullable String install(Snapshot snapshot) throws IOException, InterruptedException {
     Map<String, byte[]> contents = snapshot.files();
     Map<String, byte[]> previous = files.read(contents.keySet());
-    String rejection = checkChanged(snapshot, previous);
+    String rejection = findPublicSecret(snapshot);
+    if (rejection == null && check != null && differ(contents, previous)) {
+      rejection = check.run(contents, files, output -> print(output, snapshot.mask()));
+    }
     if (rejection != null) {
       terminal.note(rejection + " No file was changed.");
       return rejection;
@@ -65,14 +68,12 @@ final class FileInstaller {
       initialFiles = previous.isEmpty() ? contents : previous;
     }
     if (!changed.isEmpty()) {
-      terminal.result(
-          ApiClient.JSON.valueToTree(Map.of("changed", changed)),
-          "Updated " + String.join(", ", changed));
+      printChanges(changed, contents.keySet());
     }
     if (!files.isReloadPending()) {
       return null;
     }
-    String failure = command.isEmpty() ? null : reload(snapshot.mask());
+    String failure = command.isEmpty() ? null : reload(snapshot);
     if (failure == null) {
       files.markReloaded();
     } else if (previous.isEmpty() || changed.isEmpty()) {
@@ -84,38 +85,50 @@ final class FileInstaller {
     return failure;
   }
 
-  private @Nullable String checkChanged(Snapshot snapshot, Map<String, byte[]> previous)
-      throws IOException, InterruptedException {
-    if (check == null) {
-      return null;
-    }
+  /** Returns a rejection if a secret would be in a file that everybody can read. */
+  private @Nullable String findPublicSecret(Snapshot snapshot) throws IOException {
     for (var file : snapshot.files().entrySet()) {
-      if (Arrays.equals(file.getValue(), previous.get(file.getKey()))) {
-        continue;
-      }
-      try (StagedFile staged = files.stageForCheck(file.getKey(), file.getValue())) {
-        UserCommand.Result result = check.of(staged.path()).capture(files.createTemporary());
-        if (result.failure() != null) {
-          print(result, snapshot.mask());
-          return "The check of " + file.getKey() + " " + result.failure() + ".";
-        }
+      if (files.staysPublic(file.getKey()) && snapshot.mask().occursIn(file.getValue())) {
+        return ("Every user of this host can read %s, which would contain a secret. Restrict the"
+                + " file with chmod, or set --mode.")
+            .formatted(file.getKey());
       }
     }
     return null;
   }
 
-  /** Runs the reload command. Its output may quote the files, so their secrets are masked. */
-  private @Nullable String reload(SecretMask mask) throws IOException, InterruptedException {
-    var reload = new UserCommand(command, timeout);
-    UserCommand.Result result =
-        mask.isEmpty() ? reload.run() : reload.capture(files.createTemporary());
-    print(result, mask);
-    return result.failure() == null ? null : "The reload command " + result.failure() + ".";
+  private void printChanges(Set<String> changed, Set<String> remaining) {
+    List<String> updated = changed.stream().filter(remaining::contains).toList();
+    List<String> deleted = changed.stream().filter(name -> !remaining.contains(name)).toList();
+    List<String> parts = new ArrayList<>();
+    if (!updated.isEmpty()) {
+      parts.add("Updated " + String.join(", ", updated));
+    }
+    if (!deleted.isEmpty()) {
+      parts.add("Deleted " + String.join(", ", deleted));
+    }
+    terminal.result(
+        ApiClient.JSON.valueToTree(Map.of("changed", changed, "deleted", deleted)),
+        String.join(". ", parts));
   }
 
-  private void print(UserCommand.Result result, SecretMask mask) {
-    if (!result.output().isEmpty()) {
-      terminal.note(mask.apply(result.output()));
+  /**
+   * Runs the reload command, and waits until the program serves the files' generation. The
+   * command's output may quote the files, so their secrets are masked.
+   */
+  private @Nullable String reload(Snapshot snapshot) throws IOException, InterruptedException {
+    var reload = new UserCommand(command, timeout);
+    UserCommand.Result result =
+        snapshot.mask().isEmpty() ? reload.run() : reload.capture(files.createTemporary());
+    print(result.output(), snapshot.mask());
+    return result.failure() == null
+        ? snapshot.generation().await(timeout)
+        : "The reload command " + result.failure() + ".";
+  }
+
+  private void print(String output, SecretMask mask) {
+    if (!output.isEmpty()) {
+      terminal.note(mask.apply(output));
     }
   }
 

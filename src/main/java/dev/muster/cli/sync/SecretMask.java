@@ -1,7 +1,10 @@
 package dev.muster.cli.sync;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import java.util.Comparator;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /** Hides secret values in a message. It hides their words too, as a parser quotes only one. */
@@ -21,10 +24,29 @@ final class SecretMask {
     return secrets.isEmpty();
   }
 
+  /** Returns a mask for only those secrets that are part of these values. */
+  SecretMask retaining(Set<String> values) {
+    return new SecretMask(
+        secrets.stream()
+            .filter(secret -> values.stream().anyMatch(value -> value.contains(secret)))
+            .toList());
+  }
+
+  /** Returns whether a file has all words of a secret. Its format may escape the rest. */
+  boolean occursIn(byte[] content) {
+    String text = new String(content, UTF_8);
+    return secrets.stream()
+        .anyMatch(secret -> !secret.isEmpty() && words(secret).allMatch(text::contains));
+  }
+
+  private static Stream<String> words(String secret) {
+    return Stream.of(secret.split("\\W+", -1));
+  }
+
   String apply(String message) {
     List<String> longestFirst =
         secrets.stream()
-            .flatMap(value -> Stream.concat(Stream.of(value), Stream.of(value.split("\\W+", -1))))
+            .flatMap(value -> Stream.concat(Stream.of(value), words(value)))
             .filter(text -> text.length() >= MASKED_CHARS_MIN && message.contains(text))
             .sorted(Comparator.comparingInt(String::length).reversed())
             .toList();

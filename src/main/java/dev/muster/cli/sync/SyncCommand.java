@@ -6,6 +6,7 @@ import dev.muster.cli.api.CliException;
 import dev.muster.cli.api.ConnectionOptions;
 import dev.muster.cli.api.ExitCodes;
 import dev.muster.cli.output.Terminal;
+import dev.muster.cli.process.SignalHandlers;
 import dev.muster.cli.reader.ReaderOptions;
 import dev.muster.config.harm.SyncedFolder;
 import dev.muster.format.edit.EnvText;
@@ -97,7 +98,7 @@ public final class SyncCommand implements Callable<Integer> {
   @Option(
       names = "--mode",
       paramLabel = "OCTAL",
-      description = "File permissions. Default: 640, or less if the file has less.")
+      description = "File permissions. Default: those of the existing file, or 640.")
   @Nullable String mode;
 
   @Option(
@@ -133,14 +134,44 @@ public final class SyncCommand implements Callable<Integer> {
     var files =
         new SyncDirectory(
             directory,
+            owner(),
             permissions(Objects.requireNonNullElse(mode, "640")),
             mode != null,
             terminal::note);
     var installer = new FileInstaller(files, fileCheck, command, timeout, terminal);
     var reports = new DeliveryReports(api, connection, this::identify, terminal::note);
-    try (SyncSource source = source(api, files)) {
+    try (SyncSource source = source(api, files);
+        var signals = new SignalHandlers()) {
+      if (!once) {
+        signals.add("HUP", () -> readTemplatesAgain(source));
+      }
       var loop = new SyncLoop(api, connection, source, installer, reports, lock, terminal::note);
       return loop.run(once) ? 0 : ExitCodes.CHECK_FAILED;
+    }
+  }
+
+  /** Describes what the files are made from, which differs between commands in one directory. */
+  private String owner() {
+    if (!templates.isEmpty()) {
+      return "templates " + templates.stream().map(Path::getFileName).sorted().toList();
+    }
+    return app != null
+        ? "app %s %s %s".formatted(app, form, file)
+        : "folder %s %s".formatted(connection.namespace(), folder());
+  }
+
+  private String folder() {
+    return prefix == null || prefix.isEmpty() ? "" : prefix.replaceFirst("/?$", "/");
+  }
+
+  private void readTemplatesAgain(SyncSource source) {
+    try {
+      if (source instanceof TemplateSource rendering) {
+        rendering.replaceTemplates(new Templates(templates));
+        terminal.note("Read the templates again.");
+      }
+    } catch (CliException | IOException e) {
+      terminal.note("Keeping the previous templates: " + CliException.of(e).getMessage());
     }
   }
 
@@ -180,7 +211,7 @@ public final class SyncCommand implements Callable<Integer> {
           terminal::warn);
     }
     if (values == null) {
-      String folder = prefix == null || prefix.isEmpty() ? "" : prefix.replaceFirst("/?$", "/");
+      String folder = folder();
       reader.labels.add(SyncedFolder.label(folder));
       return new FolderSource(api, connection, this::identify, folder);
     }

@@ -1,5 +1,7 @@
 package dev.muster.cli.sync;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.muster.cli.api.ApiClient;
 import dev.muster.cli.api.CliException;
@@ -9,32 +11,56 @@ import java.io.IOException;
 import java.nio.file.DirectoryNotEmptyException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFileAttributes;
 import java.nio.file.attribute.PosixFilePermission;
 import java.text.Normalizer;
 import java.util.Arrays;
-import java.util.EnumSet;
+import java.util.Collections;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.UUID;
 import java.util.function.Consumer;
 
 /**
  * The files that {@code muster sync} manages in a directory. A manifest records their names, so
  * that no other file is ever deleted, and whether a reload is pending, so that a crash cannot skip
- * it. Before it replaces a file that the manifest lacks, it keeps a copy.
+ * it. Before it replaces a file that no manifest has, it keeps a copy.
+ *
+ * <p>Several commands can share a directory, because each has a manifest of its own.
  */
 final class SyncDirectory {
+  /** The start of each manifest's name. Up to 0.10.0, it was the only manifest's whole name. */
   private static final String MANIFEST = ".muster-sync";
 
+  private record Manifest(Set<String> files, boolean reloadPending, String salt) {
+    /** Reads a manifest, or returns an empty one if the file does not exist. */
+    static Manifest read(Path file) throws IOException {
+      JsonNode json;
+      try {
+        json = ApiClient.JSON.readTree(Files.readAllBytes(file));
+      } catch (NoSuchFileException absent) {
+        json = ApiClient.JSON.createObjectNode();
+      }
+      return new Manifest(
+          Set.copyOf(json.path("files").valueStream().map(JsonNode::asText).toList()),
+          json.path("reloadPending").asBoolean(),
+          json.path("salt").asText(UUID.randomUUID().toString()));
+    }
+  }
+
   private final Path root;
+  private final String manifestName;
+  private final String salt;
   private final Set<PosixFilePermission> permissions;
-  private final boolean mayWiden;
+  private final boolean overridesMode;
   private final Consumer<String> notes;
   private final Set<String> managed = new TreeSet<>();
 
@@ -47,13 +73,15 @@ final class SyncDirectory {
   /**
    * Opens or creates a directory.
    *
-   * @param mayWiden whether an existing file also gets the permissions that it lacks
+   * @param owner what the files are made from. Only a command with the same text deletes them
+   * @param overridesMode whether an existing file also gets the permissions, or keeps its own
    * @param notes gets what the user needs to know
    */
   SyncDirectory(
       Path directory,
+      String owner,
       Set<PosixFilePermission> permissions,
-      boolean mayWiden,
+      boolean overridesMode,
       Consumer<String> notes)
       throws IOException {
     if (Files.exists(directory) && !Files.isDirectory(directory)) {
@@ -64,23 +92,39 @@ final class SyncDirectory {
             ? directory.toRealPath()
             : Files.createDirectories(directory).toRealPath();
     this.permissions = permissions;
-    this.mayWiden = mayWiden;
+    this.overridesMode = overridesMode;
     this.notes = notes;
-    try (var leftovers = Files.newDirectoryStream(root, MANIFEST + "*.tmp")) {
+    this.manifestName = MANIFEST + "-" + UUID.nameUUIDFromBytes(owner.getBytes(UTF_8));
+    try (var leftovers =
+        Files.newDirectoryStream(root, "{" + manifestName + "," + MANIFEST + "[0-9]}*.tmp")) {
       for (Path temporary : leftovers) {
         Files.delete(temporary); // A killed process may have left a secret in it.
       }
     }
-    if (Files.exists(root.resolve(MANIFEST))) {
-      JsonNode manifest = ApiClient.JSON.readTree(root.resolve(MANIFEST).toFile());
-      manifest.path("files").forEach(name -> managed.add(name.asText()));
-      reloadPending = manifest.path("reloadPending").asBoolean();
-    }
+    Manifest manifest = Manifest.read(root.resolve(manifestName));
+    managed.addAll(manifest.files);
+    reloadPending = manifest.reloadPending;
+    salt = manifest.salt;
   }
 
   /** Returns whether no file has been written to the directory yet. */
   boolean isUnused() {
-    return managed.isEmpty();
+    return managed.isEmpty() && !Files.exists(root.resolve(MANIFEST));
+  }
+
+  /** Returns a random text that stays the same across restarts, and is as private as a new file. */
+  String salt() {
+    return salt;
+  }
+
+  /** Returns whether everybody could read a file, although the user has not asked for that. */
+  boolean staysPublic(String name) throws IOException {
+    Path file = resolve(name);
+    return !overridesMode
+        && Files.isRegularFile(file)
+        && Platform.ownership(file)
+            .filter(found -> found.permissions().contains(PosixFilePermission.OTHERS_READ))
+            .isPresent();
   }
 
   boolean isReloadPending() {
@@ -94,6 +138,9 @@ final class SyncDirectory {
    * macOS and Windows. That file is returned only under its old name, so the new one is written.
    */
   Map<String, byte[]> read(Set<String> names) throws IOException {
+    if (managed.isEmpty()) {
+      takeOver(names);
+    }
     Map<String, byte[]> files = new TreeMap<>();
     Map<String, Path> obsolete = new HashMap<>();
     for (String name : managed) {
@@ -113,6 +160,32 @@ final class SyncDirectory {
     return files;
   }
 
+  /**
+   * Starts a new manifest from those that have some of these files, as after a change of the
+   * command's options. Their other files may still be in use, and are left alone. Only the manifest
+   * of 0.10.0 is taken over as a whole, because it belonged to the directory's only command.
+   */
+  private void takeOver(Set<String> names) throws IOException {
+    try (var manifests = Files.newDirectoryStream(root, MANIFEST + "*")) {
+      for (Path file : manifests) {
+        if (file.toString().endsWith(".tmp") || !Files.isReadable(file)) {
+          continue;
+        }
+        Manifest other = Manifest.read(file);
+        if (!Collections.disjoint(other.files, names)) {
+          boolean isWhole = file.endsWith(MANIFEST);
+          other.files.stream()
+              .filter(name -> isWhole || names.contains(name))
+              .forEach(managed::add);
+          writeManifest(reloadPending || other.reloadPending);
+          if (isWhole) {
+            Files.delete(file);
+          }
+        }
+      }
+    }
+  }
+
   /** Returns whether writing these files would change or delete one that exists. */
   boolean wouldReplace(Map<String, byte[]> files) throws IOException {
     return read(files.keySet()).entrySet().stream()
@@ -121,22 +194,7 @@ final class SyncDirectory {
 
   /** Creates a file that only this user can read. If it remains, the next start deletes it. */
   Path createTemporary() throws IOException {
-    return Files.createTempFile(root, MANIFEST, ".tmp");
-  }
-
-  /**
-   * Puts a file's next content into a temporary file that only this user can read. It is in this
-   * directory, so that relative paths in the content lead to the same files as they will later.
-   */
-  StagedFile stageForCheck(String name, byte[] content) throws IOException {
-    var staged = new StagedFile(resolve(name), createTemporary());
-    try {
-      staged.write(content);
-      return staged;
-    } catch (IOException e) {
-      staged.close();
-      throw e;
-    }
+    return Files.createTempFile(root, manifestName, ".tmp");
   }
 
   /**
@@ -157,9 +215,9 @@ final class SyncDirectory {
       Platform.ownership(path).ifPresent(found -> ownerships.put(name, found));
       if (!permissionsChecked
           && !changed.contains(name)
-          && !Platform.hasPermissions(path, permissionsOf(name, mayWiden))) {
+          && !Platform.hasPermissions(path, permissionsOf(name, overridesMode))) {
         // Unlike chmod, this works for another's file.
-        put(path, name, file.getValue(), mayWiden);
+        put(path, name, file.getValue(), overridesMode);
       }
     }
     permissionsChecked = true;
@@ -172,7 +230,7 @@ final class SyncDirectory {
         byte[] content = files.get(name);
         if (content != null) {
           requireNoFolderConflict(name, files.keySet());
-          staged.put(name, stage(resolve(name), name, content, mayWiden));
+          staged.put(name, stage(resolve(name), name, content, overridesMode));
         }
       }
       for (var file : current.entrySet()) {
@@ -254,7 +312,9 @@ final class SyncDirectory {
       throw new CliException("'" + name + "' is not a valid file name on this system.");
     }
     Path file = root.resolve(name).normalize();
-    if (!file.startsWith(root) || file.equals(root) || file.equals(root.resolve(MANIFEST))) {
+    if (!file.startsWith(root)
+        || file.equals(root)
+        || root.relativize(file).toString().startsWith(MANIFEST)) {
       throw new CliException("'" + name + "' cannot be a file in " + root + ".");
     }
     for (Path each = file; !root.equals(each); each = parent(each)) {
@@ -267,24 +327,25 @@ final class SyncDirectory {
 
   private void writeManifest(boolean pending) throws IOException {
     byte[] manifest =
-        ApiClient.JSON.writeValueAsBytes(Map.of("files", managed, "reloadPending", pending));
-    put(root.resolve(MANIFEST), MANIFEST, manifest, mayWiden);
+        ApiClient.JSON.writeValueAsBytes(
+            Map.of("files", managed, "reloadPending", pending, "salt", salt));
+    put(root.resolve(manifestName), manifestName, manifest, overridesMode);
     reloadPending = pending;
   }
 
-  private void put(Path file, String name, byte[] content, boolean widens) throws IOException {
-    try (StagedFile staged = stage(file, name, content, widens)) {
+  private void put(Path file, String name, byte[] content, boolean overrides) throws IOException {
+    try (StagedFile staged = stage(file, name, content, overrides)) {
       staged.replace();
     }
   }
 
   /** Stages a file with the permissions for a name. They may forbid opening it for writing. */
-  private StagedFile stage(Path file, String name, byte[] content, boolean widens)
+  private StagedFile stage(Path file, String name, byte[] content, boolean overrides)
       throws IOException {
-    var staged = new StagedFile(file, Files.createTempFile(root, MANIFEST, ".tmp"));
+    var staged = new StagedFile(file, createTemporary());
     try {
       staged.write(out -> {
-        protect(staged.path(), name, widens);
+        protect(staged.path(), name, overrides);
         out.write(content);
       });
       return staged;
@@ -295,14 +356,15 @@ final class SyncDirectory {
   }
 
   /** Gives a new file its permissions, and the owner and group of the one that it will replace. */
-  private void protect(Path temporary, String name, boolean widens) throws IOException {
+  private void protect(Path temporary, String name, boolean overrides) throws IOException {
     PosixFileAttributes previous = ownerships.get(name);
-    Set<PosixFilePermission> allowed = permissionsOf(name, widens);
-    if (previous != null
-        && !Platform.trySetGroup(temporary, previous.group())
-        && !widens
-        && !previous.permissions().contains(PosixFilePermission.OTHERS_READ)) {
-      allowed.remove(PosixFilePermission.GROUP_READ); // The new group could not read it before.
+    Set<PosixFilePermission> allowed = permissionsOf(name, overrides);
+    if (previous != null && !Platform.trySetGroup(temporary, previous.group()) && !overrides) {
+      // The new group's members were among the others before.
+      allowed.remove(PosixFilePermission.GROUP_WRITE);
+      if (!allowed.contains(PosixFilePermission.OTHERS_READ)) {
+        allowed.remove(PosixFilePermission.GROUP_READ);
+      }
     }
     Platform.setPermissions(temporary, allowed);
     if (previous != null) {
@@ -310,13 +372,9 @@ final class SyncDirectory {
     }
   }
 
-  private Set<PosixFilePermission> permissionsOf(String name, boolean widens) {
+  private Set<PosixFilePermission> permissionsOf(String name, boolean overrides) {
     PosixFileAttributes previous = ownerships.get(name);
-    Set<PosixFilePermission> allowed = EnumSet.copyOf(permissions);
-    if (previous != null && !widens) {
-      allowed.retainAll(previous.permissions());
-    }
-    return allowed;
+    return new HashSet<>(previous == null || overrides ? permissions : previous.permissions());
   }
 
   /** Deletes a file, and the folders that this leaves empty. */

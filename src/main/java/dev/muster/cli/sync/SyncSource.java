@@ -11,12 +11,22 @@ interface SyncSource extends AutoCloseable {
    *
    * @param problem why these revisions cannot be written as files, in which case there are none
    * @param mask hides the files' secrets in the output of the check and the reload command
+   * @param generation what the program serves once it has loaded the files
    */
   record Snapshot(
       Map<String, byte[]> files,
       Map<String, Long> revisions,
       @Nullable String problem,
-      SecretMask mask) {
+      SecretMask mask,
+      Generation generation) {
+    Snapshot(
+        Map<String, byte[]> files,
+        Map<String, Long> revisions,
+        @Nullable String problem,
+        SecretMask mask) {
+      this(files, revisions, problem, mask, Generation.NONE);
+    }
+
     Snapshot(Map<String, byte[]> files, Map<String, Long> revisions, @Nullable String problem) {
       this(files, revisions, problem, SecretMask.NONE);
     }

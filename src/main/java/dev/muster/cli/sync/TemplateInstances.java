@@ -32,6 +32,53 @@ final class TemplateInstances {
 
   private record Reachable(JsonNode json, String ip, int port) {}
 
+  /** An instance's metadata, which a template can read only one entry at a time. */
+  final class Metadata {
+    private final InstanceLists.Query query;
+    private final JsonNode instance;
+
+    private Metadata(InstanceLists.Query query, JsonNode instance) {
+      this.query = query;
+      this.instance = instance;
+    }
+
+    /** Returns an entry with the default's type. Warns if the default has to replace it. */
+    Object get(String key, Object fallback) {
+      String text = instance.path(METADATA).path(key).asText();
+      if (text.isEmpty()) {
+        return fallback;
+      }
+      String expected;
+      if (fallback instanceof Number) {
+        if (text.matches("[0-9]{1,9}")) {
+          return Integer.valueOf(text);
+        }
+        expected = "a whole number";
+      } else if (fallback instanceof Boolean) {
+        if (TemplateValues.typed(text) instanceof Boolean flag) {
+          return flag;
+        }
+        expected = "true or false";
+      } else {
+        if (Stream.of(text.split(",", -1)).allMatch(TemplateInstances::isWord)) {
+          return text;
+        }
+        expected = "a word, or words with commas between them";
+      }
+      warn(
+          query,
+          instance,
+          "has metadata '%s' that is not %s, so templates get the default"
+              .formatted(key, expected));
+      return fallback;
+    }
+
+    @Override
+    public String toString() {
+      return METADATA;
+    }
+  }
+
   private final Function<String, List<String>> resolver;
   private final Consumer<String> warnings;
 
@@ -58,9 +105,13 @@ final class TemplateInstances {
     }
   }
 
-  /** Returns false for a listed instance of weight 0. */
+  /**
+   * Returns whether a proxy should use a listed instance. The server lists one that is critical
+   * only for the health {@code any}, which leaves the checks to the proxy.
+   */
   static boolean getsTraffic(JsonNode instance) {
-    return !instance.at("/traffic/result").asText().equals("out");
+    return !instance.at("/traffic/result").asText().equals("out")
+        || (instance.at("/traffic/reason").asText().equals("critical") && weight(instance) > 0);
   }
 
   /** Returns the instances that get traffic, and that a proxy can connect to. */
@@ -120,13 +171,7 @@ final class TemplateInstances {
             .map(JsonNode::asText)
             .filter(TemplateInstances::isWord)
             .toList());
-    Map<String, String> metadata = new TreeMap<>();
-    for (var entry : instance.path(METADATA).properties()) {
-      if (isWord(entry.getKey()) && isWord(entry.getValue().asText())) {
-        metadata.put(entry.getKey(), entry.getValue().asText());
-      }
-    }
-    fields.put(METADATA, metadata);
+    fields.put(METADATA, new Metadata(query, instance));
     return fields;
   }
 

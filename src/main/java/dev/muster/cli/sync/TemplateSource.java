@@ -9,13 +9,16 @@ import dev.muster.concurrent.Threads;
 import dev.muster.format.Property;
 import java.io.IOException;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorCompletionService;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Future;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -28,7 +31,7 @@ final class TemplateSource implements SyncSource {
   /** Longer than a long poll. It ends the wait of templates that use nothing. */
   private static final long WAIT_SECONDS_MAX = 60;
 
-  private final Templates templates;
+  private volatile Templates templates;
   private final InstanceLists lists;
   private final @Nullable AppValues values;
   private final SyncDirectory directory;
@@ -37,6 +40,12 @@ final class TemplateSource implements SyncSource {
 
   /** The lists in the last snapshot, as the templates have seen them. */
   private final Map<Query, List<Map<String, Object>>> used = new HashMap<>();
+
+  /** The configuration values in the last snapshot. Other secrets cannot be in its files. */
+  private final Set<String> usedValues = new HashSet<>();
+
+  /** Has a permit while the templates are newer than the last snapshot. */
+  private final Semaphore newTemplates = new Semaphore(0);
 
   private boolean changesFiles;
   private boolean hasStarted;
@@ -63,6 +72,12 @@ final class TemplateSource implements SyncSource {
     this.instances = new TemplateInstances(TemplateInstances::lookUp, warnings);
   }
 
+  /** Uses other templates from now on, and ends the wait for a change. Any thread may call it. */
+  void replaceTemplates(Templates next) {
+    templates = next;
+    newTemplates.release();
+  }
+
   /** Always needs a quorum, because a stale list could lack the instances that are running. */
   @Override
   public Snapshot read(boolean isLocal) throws IOException, InterruptedException {
@@ -75,7 +90,9 @@ final class TemplateSource implements SyncSource {
       return new Snapshot(Map.of(), revisions, reading.problem());
     }
     try {
-      return new Snapshot(render(reading), revisions, null, mask);
+      Templates.Rendered rendered = render(reading);
+      return new Snapshot(
+          rendered.files(), revisions, null, mask.retaining(usedValues), rendered.generation());
     } catch (CliException e) {
       if (e.isTransient() || e.hasCode(ApiClient.WRONG_CLUSTER)) {
         throw e;
@@ -84,11 +101,12 @@ final class TemplateSource implements SyncSource {
     }
   }
 
-  private Map<String, byte[]> render(AppValues.@Nullable Reading reading) throws IOException {
+  private Templates.Rendered render(AppValues.@Nullable Reading reading) throws IOException {
     used.clear();
-    Map<String, byte[]> files;
+    usedValues.clear();
+    Templates.Rendered rendered;
     try {
-      files =
+      rendered =
           templates.render(
               new Templates.Data() {
                 @Override
@@ -97,14 +115,20 @@ final class TemplateSource implements SyncSource {
                 }
 
                 @Override
-                public @Nullable String value(String key) {
-                  return valueOf(reading, key);
+                public @Nullable Property property(String key) {
+                  return propertyOf(reading, key);
                 }
-              });
+
+                @Override
+                public Set<String> keys() {
+                  return reading == null ? Set.of() : reading.properties().keySet();
+                }
+              },
+              directory.salt());
     } finally {
       instances.forgetUnused();
     }
-    boolean replacesFile = directory.wouldReplace(files);
+    boolean replacesFile = directory.wouldReplace(rendered.files());
     if (replacesFile && !used.isEmpty() && used.keySet().stream().allMatch(this::looksWrong)) {
       // At the start, wait as for an unavailable server. Later, a change has probably caused this.
       throw new CliException(
@@ -117,7 +141,7 @@ final class TemplateSource implements SyncSource {
         .filter(lists::isAbsent)
         .forEach(query -> warnings.accept("The service " + query.service() + " has no instances."));
     changesFiles = replacesFile || directory.isReloadPending() || directory.isUnused();
-    return files;
+    return rendered;
   }
 
   /**
@@ -140,7 +164,7 @@ final class TemplateSource implements SyncSource {
     }
   }
 
-  private static @Nullable String valueOf(AppValues.@Nullable Reading reading, String key) {
+  private @Nullable Property propertyOf(AppValues.@Nullable Reading reading, String key) {
     if (reading == null) {
       throw new CliException("config('" + key + "') requires --app.", 422);
     }
@@ -149,7 +173,10 @@ final class TemplateSource implements SyncSource {
       throw new CliException(reading.response().describeUnresolved(key, reference), 422);
     }
     Property property = reading.properties().get(key);
-    return property == null ? null : property.value();
+    if (property != null) {
+      usedValues.add(property.value());
+    }
+    return property;
   }
 
   @Override
@@ -183,6 +210,7 @@ final class TemplateSource implements SyncSource {
       if (values != null) {
         var _ = polls.submit(values::awaitChange);
       }
+      var _ = polls.submit(() -> newTemplates.tryAcquire(WAIT_SECONDS_MAX, TimeUnit.SECONDS));
       Future<Boolean> first = polls.poll(WAIT_SECONDS_MAX, TimeUnit.SECONDS);
       if (first != null) {
         first.get();

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.muster.cli.api.CliException;
 import dev.muster.file.TextFiles;
+import dev.muster.format.Property;
 import io.quarkus.qute.CompletedStage;
 import io.quarkus.qute.Engine;
 import io.quarkus.qute.EvalContext;
@@ -17,6 +18,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BiFunction;
 import java.util.logging.Level;
@@ -24,8 +26,8 @@ import java.util.logging.Logger;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The Qute templates of {@code muster sync}, with the functions {@code service}, {@code config} and
- * {@code metadata}. Rendering is strict, and uses no reflection.
+ * The Qute templates of {@code muster sync}, with the functions {@code service}, {@code config},
+ * {@code metadata} and {@code generation}. Rendering is strict, and uses no reflection.
  */
 final class Templates {
   /** What the functions read. */
@@ -33,13 +35,22 @@ final class Templates {
     List<Map<String, Object>> instances(InstanceLists.Query query);
 
     /** Returns a configuration value, or null if the key is not defined. */
-    @Nullable String value(String key);
+    @Nullable Property property(String key);
+
+    Set<String> keys();
   }
+
+  /** The content of each file, and what the program serves once it has loaded them. */
+  record Rendered(Map<String, byte[]> files, Generation generation) {}
 
   private static final String SUFFIX = ".qute";
   private static final String DATA = "data";
+  private static final String GENERATION = "generation";
   private static final List<String> FILTERS =
       List.of("health", "tag", "where", "port", "zone", "region", "spillBelow", "regions");
+
+  /** The filters that take several conditions, separated by commas. */
+  private static final Set<String> REPEATABLE_FILTERS = Set.of("tag", "where");
 
   /**
    * Without Quarkus, nothing sets a log level, and Qute would trace the values that it resolves.
@@ -56,6 +67,7 @@ final class Templates {
             .addDefaults()
             .addValueResolver(function("service", Templates::service))
             .addValueResolver(function("config", Templates::config))
+            .addValueResolver(function(GENERATION, Templates::generation))
             .addValueResolver(function(TemplateInstances.METADATA, Templates::metadata))
             .strictRendering(true)
             .build();
@@ -77,21 +89,41 @@ final class Templates {
 
   private static Template parse(Engine engine, Path file, String name) throws IOException {
     try {
-      return engine.parse(TextFiles.read(file).replace("\r\n", "\n"), null, name);
+      String source = TextFiles.read(file).replace("\r\n", "\n");
+      return engine.parse(TemplateText.protect(source, name), null, name);
     } catch (TemplateException e) {
       throw new CliException(String.valueOf(e.getMessage()));
     }
   }
 
   /**
-   * Returns the content of each file. Rethrows a failure of the data, and fails with status 422 for
-   * a mistake in a template. That message may quote a value.
+   * Renders all files. Rethrows a failure of the data, and fails with status 422 for a mistake in a
+   * template. That message may quote a value.
+   *
+   * @param salt is part of the generation
    */
-  Map<String, byte[]> render(Data data) {
+  Rendered render(Data data, String salt) {
+    // The generation is a hash of the files without it. That pass also collects its ports.
+    var blank = new Generation("", new TreeSet<>());
+    Map<String, byte[]> files = render(data, blank);
+    if (blank.ports().isEmpty()) {
+      return new Rendered(files, Generation.NONE);
+    }
+    Generation generation = Generation.of(files, salt, blank.ports());
+    return new Rendered(render(data, generation), generation);
+  }
+
+  private Map<String, byte[]> render(Data data, Generation generation) {
     Map<String, byte[]> files = new TreeMap<>();
     byFileName.forEach((name, template) -> {
       try {
-        files.put(name, template.instance().setAttribute(DATA, data).render().getBytes(UTF_8));
+        // The default root is a map, for which text such as {size} would be an expression.
+        var instance =
+            template
+                .data(new Object())
+                .setAttribute(DATA, data)
+                .setAttribute(GENERATION, generation);
+        files.put(name, instance.render().getBytes(UTF_8));
       } catch (RuntimeException e) {
         throw describe(template, e);
       }
@@ -108,6 +140,9 @@ final class Templates {
       return describe(template, cause);
     }
     String message = Objects.requireNonNullElse(failure.getMessage(), failure.toString());
+    if (failure instanceof TemplateException) {
+      message += ". " + TemplateText.ADVICE;
+    }
     return new CliException(
         message.contains(template.getId()) ? message : template.getId() + ": " + message, 422);
   }
@@ -119,15 +154,20 @@ final class Templates {
           "service takes a name, and a name and a value for each filter, as in"
               + " service('cart', 'tag', 'v2').");
     }
-    Map<String, String> filters = new TreeMap<>(Map.of("health", "passing"));
+    Map<String, String> filters = new TreeMap<>();
     for (int i = 1; i < arguments.size(); i += 2) {
       String filter = arguments.get(i).toString();
       if (!FILTERS.contains(filter)) {
         throw new IllegalArgumentException(
             "'%s' is not a filter. Use one of %s.".formatted(filter, String.join(", ", FILTERS)));
       }
-      filters.put(filter, arguments.get(i + 1).toString());
+      if (filters.containsKey(filter) && !REPEATABLE_FILTERS.contains(filter)) {
+        throw new IllegalArgumentException("The filter '" + filter + "' can be given only once.");
+      }
+      filters.merge(filter, arguments.get(i + 1).toString(), (first, next) -> first + "," + next);
     }
+    filters.putIfAbsent("health", "passing");
+    filters.remove("health", "any"); // Without this filter, the server lists all instances.
     return data(context).instances(new InstanceLists.Query(arguments.get(0).toString(), filters));
   }
 
@@ -136,10 +176,9 @@ final class Templates {
     if (arguments.isEmpty() || arguments.size() > 2) {
       throw new IllegalArgumentException("config takes a key and perhaps a default.");
     }
-    String value = data(context).value(arguments.get(0).toString());
+    Object value = new TemplateValues(data(context)).get(arguments.get(0).toString());
     if (value != null) {
-      // The text "false" would be true in a condition.
-      return isBoolean(value) ? Boolean.valueOf(value) : value;
+      return value;
     }
     if (arguments.size() == 1) {
       throw new IllegalArgumentException(
@@ -151,28 +190,29 @@ final class Templates {
 
   /**
    * Implements {@code instance.metadata('key', default)}. One instance must not break the file, so
-   * the default is required, and it replaces a value that is missing or of another type.
+   * the default is required.
    */
   private static Object metadata(EvalContext context, List<Object> arguments) {
     if (arguments.size() != 2
         || !(context.getBase() instanceof Map<?, ?> instance)
-        || !(instance.get(TemplateInstances.METADATA) instanceof Map<?, ?> entries)) {
+        || !(instance.get(TemplateInstances.METADATA)
+            instanceof TemplateInstances.Metadata entries)) {
       throw new IllegalArgumentException(
           "An instance's metadata takes a key and a default, as in it.metadata('team', 'none').");
     }
-    Object fallback = arguments.get(1);
-    if (!(entries.get(arguments.get(0).toString()) instanceof String value)) {
-      return fallback;
-    } else if (fallback instanceof Number) {
-      return value.matches("[0-9]{1,9}") ? Integer.valueOf(value) : fallback;
-    } else if (fallback instanceof Boolean) {
-      return isBoolean(value) ? Boolean.valueOf(value) : fallback;
-    }
-    return value;
+    return entries.get(arguments.get(0).toString(), arguments.get(1));
   }
 
-  private static boolean isBoolean(String text) {
-    return Set.of("true", "false").contains(text);
+  /** Implements {@code generation(8079)}, which the program must serve on that loopback port. */
+  private static Object generation(EvalContext context, List<Object> arguments) {
+    String text = arguments.get(0).toString();
+    int port = arguments.size() == 1 && text.matches("[0-9]{1,5}") ? Integer.parseInt(text) : 0;
+    if (port < 1 || port > 65_535) {
+      throw new IllegalArgumentException("generation takes a port, as in generation(8079).");
+    }
+    var generation = (Generation) context.getAttribute(GENERATION);
+    generation.ports().add(port);
+    return generation.word();
   }
 
   private static Data data(EvalContext context) {

@@ -86,7 +86,7 @@ class SyncCommandTest extends CliFixture {
 
     // After a reload, the command still replaces its manifest through a temporary file.
     Set<String> files = Set.of(".muster-sync", "a.txt", "own.txt");
-    Await.until("only " + files, () -> files.equals(Set.of(Path.of(out()).toFile().list())));
+    Await.until("only " + files, () -> files.equals(SyncDirectoryTest.names(Path.of(out()))));
   }
 
   @Test
@@ -122,6 +122,18 @@ class SyncCommandTest extends CliFixture {
     assertContains("--allow drop", exits(3, "config", "delete", "wéb,1/a.txt").err());
     ok("config", "rename", "wéb,1", "site", "--allow", "drop");
     awaitContent("out/a.txt", null);
+  }
+
+  @Test
+  void twoFoldersShareADirectoryAndADeletionIsCalledThat() throws IOException {
+    put("one/a.txt", "a");
+    put("two/b.txt", "b");
+    ok("sync", out(), "--once", "--prefix=one");
+    ok("sync", out(), "--once", "--prefix=two");
+    ok("config", "rename", "one/a.txt", "one/c.txt");
+    assertContains(
+        "Updated c.txt. Deleted a.txt", ok("sync", out(), "--once", "--prefix=one/").out());
+    assertEquals(Set.of(".muster-sync", "b.txt", "c.txt"), SyncDirectoryTest.names(Path.of(out())));
   }
 
   @Test

@@ -2,6 +2,7 @@ package dev.muster.cli.sync;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.muster.file.Platform;
 import java.io.IOException;
@@ -12,6 +13,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.condition.EnabledOnOs;
@@ -25,7 +28,66 @@ class SyncDirectoryTest {
   private final List<String> notes = new ArrayList<>();
 
   private SyncDirectory open(String permissions) throws IOException {
-    return new SyncDirectory(root, PosixFilePermissions.fromString(permissions), true, notes::add);
+    return new SyncDirectory(
+        root, "owner", PosixFilePermissions.fromString(permissions), true, notes::add);
+  }
+
+  private SyncDirectory openAs(String owner) throws IOException {
+    return new SyncDirectory(
+        root, owner, PosixFilePermissions.fromString("rw-r-----"), false, notes::add);
+  }
+
+  /** Lists a directory, without the owner's part of a manifest's name. */
+  static Set<String> names(Path directory) {
+    return Stream.of(directory.toFile().list())
+        .map(name -> name.replaceFirst("^(\\.muster-sync)-[-0-9a-f]{36}$", "$1"))
+        .collect(Collectors.toSet());
+  }
+
+  @Test
+  void eachOwnerDeletesOnlyItsOwnFiles() throws IOException {
+    SyncDirectory first = openAs("first");
+    first.write(FILES);
+    Path inUse = first.createTemporary();
+    assertEquals(Set.of("b"), openAs("second").write(Map.of("b", new byte[] {2})));
+    Files.delete(inUse);
+    assertEquals(Set.of("a"), openAs("first").write(Map.of()));
+    assertEquals(Set.of(".muster-sync", "b"), names(root));
+  }
+
+  @Test
+  void aCommandWithOtherOptionsTakesOverItsFilesAndTheirReload() throws IOException {
+    openAs("before").write(Map.of("a", FILES.get("a"), "b", new byte[] {2}));
+    SyncDirectory after = openAs("after");
+    assertEquals(Set.of(), after.write(FILES));
+    assertTrue(after.isReloadPending());
+    after.write(Map.of("a", new byte[] {3}));
+    assertEquals(Set.of(".muster-sync", "a", "b"), names(root));
+    assertEquals(after.salt(), openAs("after").salt());
+  }
+
+  @Test
+  void theLastReleasesManifestGoesToTheCommandThatWritesItsFiles() throws IOException {
+    Path manifest = root.resolve(".muster-sync");
+    Files.writeString(manifest, "{\"files\":[\"a\",\"old\"],\"reloadPending\":false}");
+    Files.writeString(root.resolve("a"), "1");
+    Files.writeString(root.resolve("old"), "2");
+    assertFalse(openAs("first").isUnused());
+
+    assertEquals(Set.of("b"), openAs("second").write(Map.of("b", new byte[] {2})));
+    assertEquals(Set.of("a", "old"), openAs("first").write(FILES));
+    assertFalse(Files.exists(manifest));
+    assertEquals(Set.of(".muster-sync", "a", "b"), names(root));
+  }
+
+  @Test
+  void anExistingFileKeepsItsMode() throws IOException {
+    open("rw-r--r--").write(FILES);
+    openAs("owner").write(FILES);
+    openAs("owner").write(Map.of("a", new byte[] {2}));
+    assertEquals(
+        "rw-r--r--",
+        PosixFilePermissions.toString(Files.getPosixFilePermissions(root.resolve("a"))));
   }
 
   @Test
@@ -44,8 +106,7 @@ class SyncDirectoryTest {
   @Test
   void theDefaultModeNeverOpensAFileFurther() throws IOException {
     open("rw-------").write(FILES);
-    new SyncDirectory(root, PosixFilePermissions.fromString("rw-r-----"), false, notes::add)
-        .write(Map.of("a", new byte[] {2}, "b", new byte[] {3}));
+    openAs("owner").write(Map.of("a", new byte[] {2}, "b", new byte[] {3}));
     assertEquals(
         "rw-------",
         PosixFilePermissions.toString(Files.getPosixFilePermissions(root.resolve("a"))));
@@ -81,7 +142,7 @@ class SyncDirectoryTest {
     open("rw-r--r--").write(Map.of("a", new byte[] {2}, "same", new byte[] {2}));
     open("rw-r--r--").write(Map.of());
 
-    assertEquals(Set.of(".muster-sync", ".a.orig", ".a.orig2"), Set.of(root.toFile().list()));
+    assertEquals(Set.of(".muster-sync", ".a.orig", ".a.orig2"), names(root));
     assertEquals("older", Files.readString(root.resolve(".a.orig")));
     Path copy = root.resolve(".a.orig2");
     assertEquals("by hand", Files.readString(copy));
@@ -92,9 +153,10 @@ class SyncDirectoryTest {
   @Test
   void deletesTheTemporaryFilesOfAKilledProcess() throws IOException {
     Files.createFile(root.resolve(".muster-sync123.tmp"));
+    open("rw-------").createTemporary();
     Files.createFile(root.resolve("own.tmp"));
     open("rw-------").write(FILES);
-    assertEquals(Set.of(".muster-sync", "a", "own.tmp"), Set.of(root.toFile().list()));
+    assertEquals(Set.of(".muster-sync", "a", "own.tmp"), names(root));
   }
 
   @Test
@@ -106,7 +168,7 @@ class SyncDirectoryTest {
     }
     assertEquals(Set.of("A"), files.read(FILES.keySet()).keySet(), "what a rollback restores");
     assertEquals(Set.of("A", "a"), files.write(FILES));
-    assertEquals(Set.of(".muster-sync", "a"), Set.of(root.toFile().list()));
+    assertEquals(Set.of(".muster-sync", "a"), names(root));
   }
 
   @Test

@@ -13,6 +13,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.List;
 import org.eclipse.microprofile.config.inject.ConfigProperty;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -61,6 +62,28 @@ class SyncSecretsTest extends CliFixture {
     Path file = Path.of(out, "a.conf");
     assertEquals("auth admin:hunter2 swordfish\n", Files.readString(file));
     assertEquals("rw-r-----", PosixFilePermissions.toString(Files.getPosixFilePermissions(file)));
+  }
+
+  @Test
+  void aFileThatEverybodyCanReadGetsNoSecret() throws IOException {
+    ok("config", "put", "db.properties", file("a", "password=sword\\\\fish\n"), "--secret");
+    String out = directory.resolve("out").toString();
+    for (String name : List.of("a.conf", "application.properties")) {
+      Path file = Path.of(file("out/" + name, "by hand"));
+      Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-r--r--"));
+    }
+    String template = "--template=" + file("a.conf.qute", "{config('password')}");
+    assertContains("--mode", exits(3, "sync", out, "--app=db", template, "--once").err());
+    assertContains("--mode", exits(3, "sync", out, "--app=db", "--once").err());
+    assertEquals("by hand", Files.readString(Path.of(out, "a.conf")));
+    assertEquals("by hand", Files.readString(Path.of(out, "application.properties")));
+    ok("sync", out, "--app=db", "--once", "--mode=640");
+
+    file("a.conf.qute", "A swordfish is not the secret.");
+    ok("sync", out, "--app=db", template, "--once");
+    assertEquals(
+        "rw-r--r--",
+        PosixFilePermissions.toString(Files.getPosixFilePermissions(Path.of(out, "a.conf"))));
   }
 
   @ParameterizedTest

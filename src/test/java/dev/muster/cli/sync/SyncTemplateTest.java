@@ -7,12 +7,15 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 
+import com.sun.net.httpserver.HttpServer;
 import dev.muster.cli.CliFixture;
 import dev.muster.cli.api.ApiClient;
 import dev.muster.cluster.Await;
 import io.quarkus.test.junit.QuarkusTest;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -68,6 +71,73 @@ class SyncTemplateTest extends CliFixture {
         "a 10.0.0.1:80 9 unknown\nb 10.0.0.1:80 1 west\nnear b\ngrpc 90\nnone 0\n", read("out/f"));
     assertContains("pay has no instances", run.err());
     assertEquals(List.of(), subscribers(), "--once confirms nothing, so no drain may wait for it");
+  }
+
+  @Test
+  void everyTagCountsAndAnyHealthLeavesOutOnlyWhatWasTakenOut() throws IOException {
+    register("live", Map.of("tags", List.of("live", "blue")));
+    register("trial", Map.of("tags", List.of("blue")));
+    register("sick", Map.of());
+    register("sick-standby", Map.of("weight", 0));
+    register("sick-drained", Map.of());
+    for (String id : List.of("sick", "sick-standby", "sick-drained")) {
+      put("/services/cart/instances/" + id + "/lease", Map.of("status", "fail"));
+    }
+    ok("drain", "cart", "sick-drained");
+    ok("config", "put", "edge.yaml", file("values", "blocked: [/admin, /debug]\nnone: []\n"));
+
+    once(
+        0,
+        """
+        {#each service('cart', 'tag', 'live', 'tag', 'blue')}{it.id} {/each}|
+        {#each service('cart', 'where', 'id!=live', 'where', 'id!=trial')}{it.id} {/each}|
+        {#each service('cart', 'health', 'any')}{it.id} {/each}|
+        {#each config('blocked')}{it} {/each}{config('none').size}
+        """,
+        "--app=edge");
+
+    assertEquals("live |\n|\nlive sick trial |\n/admin /debug 0\n", read("out/f"));
+  }
+
+  @Test
+  void aFileIsCheckedWithTheNewFilesThatItRefersTo() throws IOException {
+    String list = "--template=" + file("closed.lst.qute", "new # of f\n");
+    String other = "--template=" + file("g.qute", "/dev/null\n");
+    file("out/closed.lst", "old");
+    String check =
+        file(
+            "check",
+            "cat $(head -n 1 $1) >> $(dirname $0)/checked && echo >> $(dirname $0)/checked");
+    String template = directory.resolve("out/closed.lst") + "\n# Unlike g, this is a comment.\n";
+
+    once(0, template, list, other, "--check=sh " + check + " {}");
+
+    assertEquals("new # of f\n\n\n", read("checked"), "f with the new list, and g");
+    assertEquals(template, read("out/f"));
+  }
+
+  @Test
+  void aReloadCountsOnlyOnceTheProgramServesTheGeneration() throws IOException {
+    var program = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+    program.createContext(
+        "/",
+        exchange -> {
+          exchange.sendResponseHeaders(200, 0);
+          Files.copy(directory.resolve("loaded"), exchange.getResponseBody());
+          exchange.close();
+        });
+    program.start();
+    try {
+      String template = "{generation(" + program.getAddress().getPort() + ")} ";
+      String out = directory.resolve("out/f").toString();
+      once(0, template + 1, "--", "cp", out, directory.resolve("loaded").toString());
+      once(0, template + 1, "--", "false");
+
+      assertContains("does not serve", once(3, template + 2, "--timeout=1", "--", "true").err());
+      assertEquals(read("loaded"), read("out/f"));
+    } finally {
+      program.stop(0);
+    }
   }
 
   @Test

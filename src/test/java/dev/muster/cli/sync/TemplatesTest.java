@@ -4,13 +4,16 @@ import static dev.muster.cli.CliFixture.assertContains;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.muster.cli.api.ApiClient;
 import dev.muster.cli.api.CliException;
+import dev.muster.format.Property;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -18,6 +21,8 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Random;
+import java.util.Set;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -33,6 +38,7 @@ class TemplatesTest {
   private final List<String> warnings = new ArrayList<>();
   private final Map<String, List<String>> hosts =
       new HashMap<>(Map.of("10.0.0.1", List.of("10.0.0.1"), "::1", List.of("::1")));
+  private final Map<String, String> values = new HashMap<>(Map.of("gzip", "false", "zone", "west"));
   private final TemplateInstances instances =
       new TemplateInstances(name -> hosts.getOrDefault(name, List.of()), warnings::add);
 
@@ -52,7 +58,7 @@ class TemplatesTest {
         "evil'",
         "evil\\",
         "%[evil]",
-        "x,evil",
+        "x, evil",
         "evil\u2028"
       })
   void noExpressionShowsTextThatIsNotAWord(String text) throws IOException {
@@ -63,8 +69,120 @@ class TemplatesTest {
     assertEquals(
         "unknown none /api/v1 [v2];",
         each("{it.version} {it.metadata('team', 'none')} {it.metadata('path', '/')} {it.tags}"));
+    assertContains("metadata 'team'", warnings.toString());
     String everything = each("{it}{it.get('metadata')}{#for field in it}{field.value}{/for}");
     assertFalse(everything.contains("evil"), everything);
+  }
+
+  @Test
+  void onlyMetadataCanHaveCommas() throws IOException {
+    ObjectNode instance = add("a");
+    instance.putObject("metadata").put("hosts", "a.test,b.test").put("unread", "a b");
+    assertEquals("a.test,b.test x;", each("{it.metadata('hosts', 'x')} {it.metadata('no', 'x')}"));
+    assertEquals(List.of(), warnings);
+
+    instance.put("version", "x,evil").put("zone", "x,evil").put("region", "x,evil");
+    instance.putArray("tags").add("x,evil");
+    assertFalse(each("{it}").contains("evil"));
+  }
+
+  @Test
+  void aListCanBeIterated() throws IOException {
+    for (int i = 0; i < 11; i++) {
+      values.put("blocked[" + i + "]", "/" + i);
+    }
+    values.putAll(Map.of("routes[0].path", "/a", "routes[0].to.hosts[0]", "x", "none", "[]"));
+    assertEquals(
+        "/0/1/2/3/4/5/6/7/8/9/10 /a x empty",
+        render(
+            """
+            {#for path in config('blocked')}{path}{/for} \
+            {#each config('routes')}{it.path} {it.to.hosts.first}{/each} \
+            {#each config('none')}{it}{#else}empty{/each}\
+            """));
+  }
+
+  @Test
+  void theGenerationChangesWithTheFilesAndTheSalt() throws IOException {
+    String template = "{config('zone')} {generation(8079)}";
+    Templates.Rendered first = render(template, "salt");
+    assertEquals("west " + first.generation().word(), new String(first.files().get("f"), UTF_8));
+    assertEquals(Set.of(8079), first.generation().ports());
+    assertEquals(first.generation(), render(template, "salt").generation());
+    assertNotEquals(first.generation(), render(template, "other").generation());
+    values.put("zone", "east");
+    assertNotEquals(first.generation(), render(template, "salt").generation());
+  }
+
+  @Test
+  void randomTextComesOutAsWrittenOrIsRefused() throws IOException {
+    // These pieces form no comment, unparsed block or escape, which are meant to change the text.
+    String[] pieces = {
+      "{", "{", "{", "}", "}", "}", "\\", "\\{4", "4", "2,3", "1.5", "4L", "-1", "x", "é", "_",
+      "true", "null", "this", "size", "#", "#set $a", "#if", "/", "@a b", "a{!", "!}", "a{|", "|}",
+      "$", ";", "'", "\"", " ", "\n", ":", ".", "%[", "]"
+    };
+    var random = new Random(Long.getLong("muster.seed", 1));
+    int accepted = 0;
+    for (int round = 0; round < 6_000; round++) {
+      var text = new StringBuilder();
+      random.ints(1 + random.nextInt(7), 0, pieces.length).forEach(i -> text.append(pieces[i]));
+      if (Pattern.compile("\\\\\\{\\p{IsAlphabetic}").matcher(text).find()) {
+        continue;
+      }
+      try {
+        assertEquals(text.toString(), render(text.toString()));
+        accepted++;
+      } catch (CliException refused) {
+        assertContains("f.qute", refused.getMessage());
+      }
+    }
+    assertTrue(accepted > 3_000, "accepted only " + accepted);
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "location ~ \"^/orders/[0-9]{4}$\" {\n  rewrite \"^/(\\w{2,3})/(\\d{1,})\" /$1\\.html;\n}\n",
+        "log_format json escape=json '{\"time\":\"$time_iso8601\",\"up\":{\"a\":1}}';\nevents {}",
+        "http-request deny if { path_reg ^/[a-f0-9]{32}$ } !{ src 10.0.0.0/8 }\n",
+        "log-format %{+Q}o\\ %ci\\ %[capture.req.hdr(0)] \\\n",
+        "# {{ range service \"cart\" }}{{.Address}}{{end}} {@a b} {"
+      })
+  void aProxysSyntaxComesOutAsWritten(String text) throws IOException {
+    assertEquals(text, render(text));
+    assertEquals("west " + text, render("{#if true}{config('zone')} {/if}" + text));
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "location ~ ^/\\{id\\}$ {",
+        "if ($args ~ \"({|%7b).*(%7d|})\") {",
+        "location / {#set $a 1;\n}",
+        "location / {return 404;}",
+        "return 200 ${host}x;",
+        "add_header Size {size};",
+        "add_header Flag {true};"
+      })
+  void ambiguousTextIsRefusedUnlessItIsMarked(String text) throws IOException {
+    assertContains("{| and |}", assertThrows(CliException.class, () -> render(text)).getMessage());
+    if (!text.contains("|}")) {
+      assertEquals(text, render("{|" + text + "|}"));
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "/etc/nginx/nginx.conf",
+        "/etc/nginx/sites-available/default",
+        "/etc/nginx/mime.types",
+        "/etc/haproxy/haproxy.cfg"
+      })
+  void aPackagesConfigurationComesOutAsWritten(Path file) throws IOException {
+    assumeTrue(Files.isReadable(file));
+    assertEquals(Files.readString(file), render(Files.readString(file)));
   }
 
   @Test
@@ -148,6 +266,8 @@ class TemplatesTest {
         "{#for it in service('cart')}|unterminated",
         "{service('cart', 'tag')}|each filter",
         "{service('cart', 'tags', 'v2')}|not a filter",
+        "{service('cart', 'zone', 'a', 'zone', 'b')}|only once",
+        "{generation('web')}|a port",
         "{config(pool)}|pool",
         "{#for it in service('cart')}{it.metadata.team}{/for}|a default",
         "{#for it in service('cart')}{#if it.wieght > 1}x{/if}{/for}|wieght"
@@ -171,9 +291,13 @@ class TemplatesTest {
   }
 
   private String render(String template) throws IOException {
+    return new String(render(template, "").files().get("f"), UTF_8);
+  }
+
+  private Templates.Rendered render(String template, String salt) throws IOException {
     var templates =
         new Templates(List.of(Files.writeString(directory.resolve("f.qute"), template)));
-    Map<String, byte[]> files =
+    Templates.Rendered rendered =
         templates.render(
             new Templates.Data() {
               @Override
@@ -182,11 +306,22 @@ class TemplatesTest {
               }
 
               @Override
-              public String value(String key) {
-                return Map.of("gzip", "false", "zone", "west").get(key);
+              public Property property(String key) {
+                String value = values.get(key);
+                var kind =
+                    "[]".equals(value)
+                        ? Property.ValueKind.EMPTY_SEQUENCE
+                        : Property.ValueKind.STRING;
+                return value == null ? null : new Property(key, value, kind, 0, 0);
               }
-            });
+
+              @Override
+              public Set<String> keys() {
+                return values.keySet();
+              }
+            },
+            salt);
     instances.forgetUnused();
-    return new String(files.get("f"), UTF_8);
+    return rendered;
   }
 }
