@@ -31,18 +31,16 @@ public final class IncludeRewrites {
       State state, String namespace, Renaming renaming, Secrets secrets) {
     ItemEdit edit =
         current ->
-            new ItemVersion(
-                apply(current.name(), current.plaintext(), renaming),
-                current.metadata(),
-                0,
-                Validation.SCHEMAS);
+            new ItemVersion(apply(current, renaming), current.metadata(), 0, Validation.SCHEMAS);
     var planner = new Planner(secrets);
     List<ItemChange> changes = new ArrayList<>();
     for (var item : ConfigPages.page(state, namespace, "", "", Integer.MAX_VALUE).items()) {
       String name = item.name();
       try {
         Content content = planner.decrypt(state, namespace, name, Content.of(item.node()));
-        if (!renaming.moves(name) && !outdated(name, content, renaming).isEmpty()) {
+        if (!renaming.moves(name)
+            && (!outdated(name, content, renaming).isEmpty()
+                || SpringImports.check(state, namespace, name, content, renaming) != null)) {
           changes.add(new ItemChange(name, edit));
         }
       } catch (SecretException _) {
@@ -57,9 +55,13 @@ public final class IncludeRewrites {
    * replaces text and then compares the meaning, so it works in every format.
    *
    * @throws dev.muster.error.MusterException if the replacement has another effect, as when a name
-   *     needs quotes or is an alias
+   *     needs quotes or is an alias, or if the item would lose one of its {@link SpringImports}
    */
-  static Content apply(String item, Content content, Renaming renaming) {
+  static Content apply(CurrentItem current, Renaming renaming) {
+    String item = current.name();
+    Content content = current.plaintext();
+    Rejected.throwIfPresent(
+        SpringImports.check(current.state(), current.namespace(), item, content, renaming));
     List<Include> outdated = outdated(item, content, renaming);
     String text = content.text();
     if (outdated.isEmpty() || text == null) {
@@ -73,8 +75,8 @@ public final class IncludeRewrites {
       }
     }
     Content rewritten = content.withText(text);
-    UnaryOperator<String> renamed = name -> renaming.moves(name) ? renaming.newName(name) : name;
-    if (!meaning(item, content, renamed).equals(meaning(item, rewritten, name -> name))) {
+
+    if (!meaning(item, content, renaming::apply).equals(meaning(item, rewritten, name -> name))) {
       throw new Rejected(
               ErrorCode.INAPPLICABLE_CHANGE,
               "Item '%s' includes a renamed item at line %d, and that text cannot be replaced with the new name. Put the name in quotes there, without an alias or escapes, and rename again."
@@ -119,7 +121,7 @@ public final class IncludeRewrites {
   }
 
   /** Some files are valid only by Spring's rules. */
-  private static ParsedItem parse(String item, Content content) {
+  static ParsedItem parse(String item, Content content) {
     ParsedItem parsed = ParsedItemCache.SHARED.parse(item, content);
     return parsed.error() == null
         ? parsed

@@ -101,7 +101,7 @@ public final class Rename {
           name,
           "it was a secret. Make '%s' a secret first, or choose another name".formatted(oldName));
     }
-    Content content = IncludeRewrites.apply(oldName, source.plaintext(), renaming);
+    Content content = IncludeRewrites.apply(source, renaming);
     // Clients that fetch a file parse it by its extension, and Muster by its type.
     Format named = Format.ofName(name).filter(Format::isStructured).orElse(null);
     if (named != null

@@ -19,6 +19,11 @@ public record Renaming(String from, String to) {
     return to + item.substring(from.length());
   }
 
+  /** Returns the name that any item has after the rename. */
+  public String apply(String item) {
+    return moves(item) ? newName(item) : item;
+  }
+
   /** Returns the old name of an item that has one of the new names, or else null. */
   @Nullable String oldName(String item) {
     return isAtOrUnder(item, to) ? from + item.substring(to.length()) : null;

@@ -82,7 +82,7 @@ public final class Folders {
   }
 
   /** Splits a path and resolves its dots. Returns null if it leads out of the namespace. */
-  static @Nullable List<String> segments(String path) {
+  public static @Nullable List<String> segments(String path) {
     List<String> segments = new ArrayList<>();
     for (String segment : path.split("/", -1)) {
       if (segment.equals("..")) {

@@ -383,6 +383,32 @@ class RenamedItemTest extends PipelineFixture {
     assertEquals(ErrorCode.INAPPLICABLE_CHANGE, refusal.code());
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "db/pool.yaml, app/db/pool.yaml, app/db/size.yaml, true",
+    "optional:db/pool.yaml, app/db, app/store, true",
+    "db/, app/db, app/store, true",
+    "../app/db/pool.yaml, app, shop, true",
+    "db/pool.yaml, app/cart.yaml, cart.yaml, true",
+    "db/pool.yaml, app, shop, false",
+    "db/pool.yaml, app/cart.yaml, app/till.yaml, false",
+    "db/pool.yaml;store/pool.yaml, app/db, app/store, false",
+    "'configserver:http://localhost,missing.yaml', app/cart.yaml, cart.yaml, false"
+  })
+  void aRenameIsRefusedIfASpringImportWouldMissItsFile(
+      String imports, String from, String to, boolean isRefused) {
+    putFile("app/db/pool.yaml", "a: 1", MetadataChange.NONE);
+    putFile("app/cart.yaml", "spring.config.import: " + imports, MetadataChange.NONE);
+    if (isRefused) {
+      var refusal = assertThrows(MusterException.class, () -> rename(from, to));
+      assertEquals(ErrorCode.INAPPLICABLE_CHANGE, refusal.code());
+      assertEquals("app/cart.yaml", refusal.member("item"));
+    } else {
+      rename(from, to);
+      assertTrue(contents().keySet().stream().anyMatch(name -> name.startsWith(to)));
+    }
+  }
+
   @Test
   void theLargestFolderIsRenamedInOneRevision() {
     Map<String, String> files = new TreeMap<>();
