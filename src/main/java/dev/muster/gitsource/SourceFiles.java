@@ -4,7 +4,6 @@ import dev.muster.config.effective.layer.RepositoryLayout;
 import dev.muster.config.history.Releases;
 import dev.muster.config.item.Configs;
 import dev.muster.config.item.Content;
-import dev.muster.config.item.MetadataChange;
 import dev.muster.config.transfer.Bundle;
 import dev.muster.config.transfer.archive.DirectoryArchive;
 import dev.muster.gitsource.git.Checkout;
@@ -142,7 +141,9 @@ record SourceFiles(SourceSettings settings, Commit commit, Map<String, Checkout>
           boolean inheritsSecrecy =
               isOwnersSecret.test(path)
                   || (link != null && link.target() != null && isSecret.test(link.target()));
-          bundle.add(prefix + path, named(prefix + path, file, inheritsSecrecy));
+          var named =
+              new Bundle.Item(prefix + path, file.content(), file.change(), file.isTypeInferred());
+          bundle.add(prefix + path, inheritsSecrecy ? named.asSecret() : named);
         }
       }
       skipped.forEach((path, reason) -> {
@@ -197,17 +198,6 @@ record SourceFiles(SourceSettings settings, Commit commit, Map<String, Checkout>
       }
     }
     return DirectoryArchive.read(files, unreadableMetadata);
-  }
-
-  private static Bundle.Item named(String name, Bundle.Item file, boolean isSecret) {
-    MetadataChange change = file.change();
-    return new Bundle.Item(
-        name,
-        file.content(),
-        isSecret
-            ? new MetadataChange(change.owner(), change.description(), change.labels(), true)
-            : change,
-        file.isTypeInferred());
   }
 
   private boolean isReserved(String path) {

@@ -77,6 +77,11 @@ public record Bundle(
       this(name, content, MetadataChange.replaceAll(metadata), false);
     }
 
+    public Item asSecret() {
+      var secret = new MetadataChange(change.owner(), change.description(), change.labels(), true);
+      return new Item(name, content, secret, isTypeInferred, label);
+    }
+
     /** Returns the metadata that a new item would get. */
     public ItemMetadata metadata() {
       return changeOf(ItemMetadata.NONE).mergeInto(ItemMetadata.NONE);

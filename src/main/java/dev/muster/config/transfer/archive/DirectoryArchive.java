@@ -55,7 +55,8 @@ public final class DirectoryArchive {
         });
     Map<String, MetadataFile.Entry> metadata = metadata(archive, files.keySet(), bundle);
     files.forEach((path, content) -> {
-      Bundle.Item item = item(path, content, metadata.getOrDefault(path, MetadataFile.Entry.NONE));
+      Bundle.Item read = item(path, content, metadata.getOrDefault(path, MetadataFile.Entry.NONE));
+      Bundle.Item item = !isUpload && hasOnlyASecretsName(read) ? read.asSecret() : read;
       String doubt = doubt(item);
       if (doubt != null && isUpload) {
         bundle.reject(path, doubt);
@@ -101,9 +102,13 @@ public final class DirectoryArchive {
     return new Bundle.Item(path, typed, metadata.change(), type == null);
   }
 
+  private static boolean hasOnlyASecretsName(Bundle.Item item) {
+    return NacosItems.isEncrypted(item.name()) && item.change().secret() == null;
+  }
+
   /** Returns why a valid file may not be stored as its author expects, or null. */
   private static @Nullable String doubt(Bundle.Item item) {
-    if (NacosItems.isEncrypted(item.name()) && item.change().secret() == null) {
+    if (hasOnlyASecretsName(item)) {
       return "Nacos encrypts an item with such a name, but exports it as plain text. Give it 'secret: true' or 'secret: false' in %s."
           .formatted(MetadataFile.NAME);
     }

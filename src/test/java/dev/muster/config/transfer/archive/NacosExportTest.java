@@ -1,6 +1,8 @@
 package dev.muster.config.transfer.archive;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.muster.config.item.ItemMetadata;
@@ -150,6 +152,18 @@ class NacosExportTest extends ArchiveFixture {
           List.of(true),
           read(export).items().values().stream().map(item -> item.metadata().isSecret()).toList());
     }
+  }
+
+  @Test
+  void aCommittedFileOfSuchANameIsASecretUnlessItsMetadataSaysOtherwise() {
+    byte[] metadata = "items: {cipher-suites.yml: {secret: false}}".getBytes(UTF_8);
+    byte[] content = "a: 1".getBytes(UTF_8);
+    var files =
+        Map.of("cipher-db.yml", content, "cipher-suites.yml", content, ".muster.yaml", metadata);
+    Bundle commit = DirectoryArchive.read(files, List.of());
+    assertTrue(commit.items().get("cipher-db.yml").metadata().isSecret());
+    assertFalse(commit.items().get("cipher-suites.yml").metadata().isSecret());
+    assertEquals(List.of(), commit.warnings());
   }
 
   @Test
