@@ -176,7 +176,8 @@ public final class SingleProperty {
             && get(document, key).filter(old -> old.value().equals(value)).isPresent()) {
           return document.text();
         }
-        Scalar newValue = replacement(path.last(), key, value);
+        String oldText = get(document, key).map(Property::value).orElse("");
+        Scalar newValue = replacement(path.last(), oldText, key, value);
         Span container = innermostContainerSpan(document.root(), path.steps());
         editor.replace(path.last(), newValue, container);
         return editor.result(with(document.root(), path.steps(), newValue));
@@ -188,7 +189,7 @@ public final class SingleProperty {
     }
   }
 
-  private static Scalar replacement(Value old, String key, String value) {
+  private static Scalar replacement(Value old, String oldText, String key, String value) {
     requireLeaf(old, key);
     if (old instanceof Scalar scalar && scalar.type() == ScalarType.STRING) {
       return Values.scalar(ScalarType.STRING, value);
@@ -197,8 +198,9 @@ public final class SingleProperty {
     if (!isNumber(old) || !isNumber(typed)) {
       return literal(value);
     }
-    // Quotes would break the readers of a price, and a lost zero those of a version.
-    if (TRAILING_ZERO.matcher(value).matches()) {
+    // Quotes would break the readers of a price, and a lost zero those of a version. The readers
+    // of a number that already ends in a zero evidently do without it.
+    if (TRAILING_ZERO.matcher(value).matches() && !TRAILING_ZERO.matcher(oldText).matches()) {
       throw new FormatException(
           ("'%s' is a number, so readers would get the value without its final zero. Leave that"
                   + " out, or edit the file to put the value in quotes.")

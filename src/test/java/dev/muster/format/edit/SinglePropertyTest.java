@@ -339,6 +339,7 @@ class SinglePropertyTest {
   void aNumberStaysOneAndLosesNoDigit() {
     assertEquals("a: 0.0001\n", set(Format.YAML, "a: 0.5\n", "a", "0.0001"));
     assertEquals("a: 2.0\n", set(Format.YAML, "a: 1.9\n", "a", "2.0"));
+    assertEquals("a: 2.50\n", set(Format.YAML, "a: 2.40\n", "a", "2.50"));
     assertThrows(FormatException.class, () -> set(Format.YAML, "a: 1.9\n", "a", "1.10"));
   }
 
