@@ -9,6 +9,9 @@ import com.fasterxml.jackson.databind.JsonNode;
 public interface ApiResponse {
   int status();
 
+  /** Returns a header's value, or an empty string if the header is missing. */
+  String header(String name);
+
   /** Returns the body itself, which the caller must not change. */
   byte[] bytes();
 

@@ -80,7 +80,7 @@ public final class RemoteResponse implements ApiResponse {
     return status >= 502 && status <= 504;
   }
 
-  /** Returns a header's value, or an empty string if the header is missing. */
+  @Override
   public String header(String name) {
     return Objects.requireNonNullElse(headers.get(name), "");
   }

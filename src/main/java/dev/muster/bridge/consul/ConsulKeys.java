@@ -7,6 +7,7 @@ import dev.muster.compat.consul.kv.KeyEdit;
 import dev.muster.compat.consul.kv.KeyNames;
 import dev.muster.compat.consul.kv.KvLocks;
 import dev.muster.config.change.ItemChange;
+import dev.muster.outbound.ConsulApi;
 import dev.muster.outbound.RemoteResponse;
 import dev.muster.outbound.RemoteServer;
 import dev.muster.store.core.Bytes;
@@ -24,17 +25,15 @@ import java.util.Set;
  * snapshot. A later change shows in the prefix's index, which can be read without the values.
  */
 public final class ConsulKeys implements ServerKeys {
-  private static final String INDEX = "X-Consul-Index";
+
   private static final String NAMES = "keys&separator=/";
 
-  private final RemoteServer server;
-  private final String datacenter;
+  private final ConsulApi<RemoteResponse> consul;
   private final List<String> prefixes;
   private final Map<String, String> indexes = new HashMap<>();
 
   public ConsulKeys(RemoteServer server, String datacenter, List<String> prefixes) {
-    this.server = server;
-    this.datacenter = datacenter;
+    this.consul = new ConsulApi<>(server, datacenter);
     this.prefixes = prefixes.isEmpty() ? List.of("") : prefixes;
   }
 
@@ -47,10 +46,11 @@ public final class ConsulKeys implements ServerKeys {
       // Unlike a proxy, Muster forbids caching only for the values, and not for the names.
       RemoteResponse response =
           RevealedSecrets.requireNone(
-              get(prefix, "recurse"), () -> !RevealedSecrets.forbidsCaching(get(prefix, NAMES)));
-      indexes.put(prefix, response.header(INDEX));
-      isPartial |= response.header("X-Consul-Results-Filtered-By-ACLs").equals("true");
-      if (isMissing(response)) {
+              consul.key(prefix, "recurse"),
+              () -> !RevealedSecrets.forbidsCaching(consul.key(prefix, NAMES)));
+      indexes.put(prefix, ConsulApi.index(response));
+      isPartial |= ConsulApi.isFiltered(response);
+      if (ConsulApi.isMissing(response)) {
         continue;
       }
       JsonNode entries = response.json("");
@@ -75,7 +75,7 @@ public final class ConsulKeys implements ServerKeys {
   @Override
   public boolean hasChanged() {
     for (String prefix : prefixes) {
-      String index = get(prefix, NAMES).header(INDEX);
+      String index = ConsulApi.index(consul.key(prefix, NAMES));
       if (index.isEmpty() || !index.equals(indexes.get(prefix))) {
         return true;
       }
@@ -94,22 +94,6 @@ public final class ConsulKeys implements ServerKeys {
    */
   @Override
   public boolean isDeleted(String item) {
-    return isMissing(get(KeyNames.key(item), "consistent"));
-  }
-
-  /**
-   * Returns whether Consul itself answered 404. A 404 from a proxy or another product has no index.
-   */
-  private static boolean isMissing(RemoteResponse response) {
-    return response.isMissing() && !response.header(INDEX).isEmpty();
-  }
-
-  private RemoteResponse get(String key, String query) {
-    return server.send(
-        "GET",
-        RemoteServer.encode("/v1/kv/%s?", key).replace("%2F", "/")
-            + query
-            + (datacenter.isEmpty() ? "" : RemoteServer.encode("&dc=%s", datacenter)),
-        "");
+    return ConsulApi.isMissing(consul.key(KeyNames.key(item), "consistent"));
   }
 }

@@ -16,6 +16,7 @@ import dev.muster.discovery.DiscoveryLimits;
 import dev.muster.discovery.ForeignNames;
 import dev.muster.discovery.instance.Health;
 import dev.muster.discovery.instance.Instance;
+import dev.muster.outbound.ConsulApi;
 import dev.muster.outbound.RemoteException;
 import dev.muster.outbound.RemoteResponse;
 import dev.muster.outbound.RemoteServer;
@@ -102,7 +103,7 @@ final class RemoteCatalog {
     }
   }
 
-  private final RemoteServer server;
+  private final ConsulApi<RemoteResponse> consul;
   private final BridgeSettings settings;
   private final boolean anonymous;
   private final Map<String, Service> services = new ConcurrentHashMap<>();
@@ -111,7 +112,7 @@ final class RemoteCatalog {
   private boolean hasSeenServers;
 
   RemoteCatalog(RemoteServer server, BridgeSettings settings, boolean anonymous) {
-    this.server = server;
+    this.consul = new ConsulApi<>(server, settings.datacenter());
     this.settings = settings;
     this.anonymous = anonymous;
   }
@@ -133,20 +134,20 @@ final class RemoteCatalog {
     long deadlineNanos = System.nanoTime() + timeout.toNanos();
     // This request finds the services with copies. Because it filters by node, its index also
     // changes when a node does, not only when a service does.
-    RemoteResponse copied = get("/v1/catalog/services?dc=%s&node-meta=" + COPY_KEY + ":true");
-    String index = copied.header("X-Consul-Index");
+    RemoteResponse copied = consul.services("node-meta=" + COPY_KEY + ":true");
+    String index = ConsulApi.index(copied);
     if (index.isEmpty()) {
       copied.requireSuccess();
       throw copied.failure("no X-Consul-Index header: check the URL and the type");
     }
-    RemoteResponse catalog = get("/v1/catalog/services?dc=%s");
+    RemoteResponse catalog = consul.services("");
     Set<String> names = fieldNames(catalog);
     int catalogSize = names.size();
     boolean isRestricted = checkPermissions(names);
     names.removeIf(
         name -> name.equals(OWN_SERVICE) || !settings.selects(ForeignNames.escape(name)));
     names.addAll(fieldNames(copied));
-    if (isFiltered(catalog)) {
+    if (ConsulApi.isFiltered(catalog)) {
       // Only a read of a service that has vanished shows whether it is hidden or gone.
       services.forEach((name, cached) -> {
         if (cached.isFiltered || !cached.isEmpty()) {
@@ -182,7 +183,7 @@ final class RemoteCatalog {
           }
           services.put(name, service);
         });
-    return combine(names, isRestricted || isFiltered(catalog));
+    return combine(names, isRestricted || ConsulApi.isFiltered(catalog));
   }
 
   /**
@@ -194,7 +195,7 @@ final class RemoteCatalog {
     // The names are read again, because an empty service may have just lost its last instance.
     Set<String> stillListed =
         services.values().stream().anyMatch(Service::isEmpty)
-            ? fieldNames(get("/v1/catalog/services?dc=%s"))
+            ? fieldNames(consul.services(""))
             : Set.of();
     var all = new ListingBuilder();
     for (String name : names) {
@@ -218,10 +219,6 @@ final class RemoteCatalog {
     Set<String> names = new TreeSet<>();
     response.json("").fieldNames().forEachRemaining(names::add);
     return names;
-  }
-
-  private static boolean isFiltered(RemoteResponse response) {
-    return response.header("X-Consul-Results-Filtered-By-ACLs").equals("true");
   }
 
   private static RemoteException tooLarge(String limit) {
@@ -258,7 +255,7 @@ final class RemoteCatalog {
    */
   private boolean checkPermissions(Set<String> names) {
     if (names.isEmpty() && anonymous) {
-      server.get("/v1/agent/self").requireSuccess();
+      consul.server().get("/v1/agent/self").requireSuccess();
     }
     if (!names.contains(OWN_SERVICE)) {
       if (hasSeenServers || (names.isEmpty() && !anonymous && !seesNodes())) {
@@ -267,7 +264,7 @@ final class RemoteCatalog {
       return !anonymous;
     }
     hasSeenServers = true;
-    boolean hidesServers = get("/v1/health/service/consul?dc=%s").json("").isEmpty();
+    boolean hidesServers = consul.instances(OWN_SERVICE).json("").isEmpty();
     if (hidesServers && !seesNodes()) {
       throw new RemoteException("The token may not read Consul's nodes: grant node read");
     }
@@ -276,7 +273,8 @@ final class RemoteCatalog {
 
   /** Returns whether the token may read any node other than those of copies. */
   private boolean seesNodes() {
-    return get("/v1/catalog/nodes?dc=%s")
+    return consul
+        .get("/catalog/nodes", "")
         .json("")
         .valueStream()
         .anyMatch(node -> !node.path("Meta").has(COPY_KEY));
@@ -286,7 +284,7 @@ final class RemoteCatalog {
   private Map<Subject, Health> failingChecks() {
     Map<Subject, Health> failing = new HashMap<>();
     for (Health health : List.of(Health.WARNING, Health.CRITICAL)) {
-      for (JsonNode check : get("/v1/health/state/" + health.text() + "?dc=%s").json("")) {
+      for (JsonNode check : consul.get("/health/state/" + health.text(), "").json("")) {
         failing.put(
             new Subject(check.path("Node").asText(), check.path("ServiceID").asText()), health);
       }
@@ -311,8 +309,7 @@ final class RemoteCatalog {
       Listing problem = incomplete(ForeignNames.escape(name), UNREADABLE_DETAIL);
       return new Service(catalogIndex, problem, Map.of(), 0, false);
     }
-    RemoteResponse response =
-        server.get("/v1/health/service/%s?dc=%s", name, settings.datacenter());
+    RemoteResponse response = consul.instances(name);
     var service = new ServiceBuilder();
     for (JsonNode entry : response.json("")) {
       // Consul also returns services whose names differ only in case.
@@ -322,7 +319,7 @@ final class RemoteCatalog {
     }
     int bytes = response.bytes().length;
     response.release();
-    return service.build(catalogIndex, bytes, isFiltered(response));
+    return service.build(catalogIndex, bytes, ConsulApi.isFiltered(response));
   }
 
   /**
@@ -332,11 +329,11 @@ final class RemoteCatalog {
    * affected.
    */
   private void readDump(Set<String> names, String catalogIndex) {
-    RemoteResponse response = get("/v1/internal/ui/nodes?dc=%s");
+    RemoteResponse response = consul.get("/internal/ui/nodes", "");
     if (response.status() == 429) {
       response.requireSuccess(); // A request for each service would make the overload worse.
     }
-    if (response.status() != 200 || isFiltered(response)) {
+    if (response.status() != 200 || ConsulApi.isFiltered(response)) {
       response.release();
       return;
     }
@@ -412,9 +409,5 @@ final class RemoteCatalog {
     List.of("TaggedAddresses", "Locality").forEach(name -> fields.put(name, node.path(name)));
     fields.values().removeIf(value -> value.isEmpty() || value.equals(implied));
     return fields;
-  }
-
-  private RemoteResponse get(String template) {
-    return server.get(template, settings.datacenter());
   }
 }

@@ -15,6 +15,7 @@ import dev.muster.compat.eureka.InstanceMapping;
 import dev.muster.discovery.instance.Health;
 import dev.muster.discovery.instance.Instance;
 import dev.muster.discovery.instance.OriginMark;
+import dev.muster.outbound.EurekaApi;
 import dev.muster.outbound.RemoteResponse;
 import dev.muster.outbound.RemoteServer;
 import java.util.EnumMap;
@@ -45,12 +46,12 @@ public final class EurekaRemote implements RemoteRegistry {
 
   private static final Pattern MARKED_PORT = Pattern.compile(":([0-9]{1,5})$");
 
-  private final RemoteServer server;
+  private final EurekaApi<RemoteResponse> eureka;
   private final int leaseSeconds;
   private final RemoteApps apps;
 
   public EurekaRemote(RemoteServer server, BridgeSettings settings) {
-    this.server = server;
+    this.eureka = new EurekaApi<>(server);
     this.apps = new RemoteApps(server, EurekaRemote::convert, System::nanoTime);
     this.leaseSeconds = Math.max(3 * RENEWAL_SECONDS, settings.exportRetainSeconds());
   }
@@ -102,61 +103,55 @@ public final class EurekaRemote implements RemoteRegistry {
     fields.put(EurekaField.DIRTY_MILLIS, Long.toString(COPY_DIRTY_MILLIS));
     fields.put(EurekaField.RENEWAL_SECONDS, Integer.toString(RENEWAL_SECONDS));
     fields.put(EurekaField.LEASE_SECONDS, Integer.toString(leaseSeconds));
-    String app = InstanceMapping.app(copy.service());
+    String app = app(copy);
     JsonNode json =
         InstanceJson.encode(
             app, new InstanceInfo(fields, shown.metadata(), shown.dataCenter()), 0, 0);
     CopyWrites.requireRecognizable(convert(json), copy);
 
-    RemoteResponse current =
-        server.send("GET", path(copy, shown.text(EurekaField.INSTANCE_ID)), "");
+    RemoteResponse current = eureka.instance(app, shown.text(EurekaField.INSTANCE_ID));
     if (current.isMissing() || isCopy(current, copy)) {
-      CopyWrites.requireAccepted(
-          server.send("POST", RemoteServer.encode("/apps/%s", app), "{\"instance\":" + json + "}"));
+      CopyWrites.requireAccepted(eureka.register(app, json));
     }
   }
 
   @Override
   public void remove(RemoteInstance copy) {
-    RemoteResponse current = server.send("GET", path(copy, copy.handle()), "");
+    RemoteResponse current = eureka.instance(app(copy), copy.handle());
     if (!current.isMissing() && isCopy(current, copy)) {
-      sendUnlessGone("DELETE", path(copy, copy.handle()));
+      requireAcceptedOrGone(eureka.cancel(app(copy), copy.handle()));
     }
   }
 
   @Override
   public void renew(RemoteInstance copy) {
-    sendUnlessGone("PUT", path(copy, copy.handle()) + "?lastDirtyTimestamp=" + COPY_DIRTY_MILLIS);
+    requireAcceptedOrGone(eureka.renew(app(copy), copy.handle(), COPY_DIRTY_MILLIS));
   }
 
   /** Returns whether Eureka no longer has the instance, or now has a copy under its id. */
   @Override
   public boolean isGone(RemoteInstance listed) {
-    RemoteResponse current = server.send("GET", path(listed, listed.handle()), "");
+    RemoteResponse current = eureka.instance(app(listed), listed.handle());
     return current.isMissing()
         || (current.status() == 200
             && convert(current.json("/instance")).instances().stream()
                 .anyMatch(now -> OriginMark.of(now.instance()) != null));
   }
 
-  private void sendUnlessGone(String method, String path) {
-    RemoteResponse response = server.send(method, path, "");
+  private static void requireAcceptedOrGone(RemoteResponse response) {
     if (!response.isMissing()) {
       CopyWrites.requireAccepted(response);
     }
   }
 
-  /**
-   * Returns whether the response for a single instance shows this bridge's copy. Eureka serves such
-   * a response without its cache, so it is current.
-   */
+  /** Returns whether the response for a single instance shows this bridge's copy. */
   private static boolean isCopy(RemoteResponse current, RemoteInstance copy) {
     return CopyWrites.contains(
         convert(CopyWrites.requireAccepted(current).json("/instance")), copy);
   }
 
-  private static String path(RemoteInstance copy, String eurekaId) {
-    return RemoteServer.encode("/apps/%s/%s", InstanceMapping.app(copy.service()), eurekaId);
+  private static String app(RemoteInstance instance) {
+    return InstanceMapping.app(instance.service());
   }
 
   @Override

@@ -9,6 +9,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.muster.bridge.engine.RemoteRegistry.Listing;
 import dev.muster.bridge.remote.ListingBuilder;
 import dev.muster.bridge.remote.ListingCache;
+import dev.muster.outbound.EurekaApi;
 import dev.muster.outbound.RemoteResponse;
 import dev.muster.outbound.RemoteServer;
 import java.time.Duration;
@@ -41,7 +42,7 @@ final class RemoteApps {
 
   private record Registration(String status, long updatedMillis, Listing converted) {}
 
-  private final RemoteServer server;
+  private final EurekaApi<RemoteResponse> eureka;
   private final Function<JsonNode, Listing> conversion;
   private final LongSupplier clockNanos;
 
@@ -57,7 +58,7 @@ final class RemoteApps {
   private boolean usesDelta;
 
   RemoteApps(RemoteServer server, Function<JsonNode, Listing> conversion, LongSupplier clockNanos) {
-    this.server = server;
+    this.eureka = new EurekaApi<>(server);
     this.conversion = conversion;
     this.clockNanos = clockNanos;
     this.fullReadNanos = clockNanos.getAsLong();
@@ -68,7 +69,7 @@ final class RemoteApps {
       long now = clockNanos.getAsLong();
       boolean isDue = now - fullReadNanos >= 0;
       if (usesDelta && !isDue) {
-        RemoteResponse delta = server.get("/apps/delta");
+        RemoteResponse delta = eureka.delta();
         if (delta.status() == 200) {
           Listing listing = cache.convert(delta, this::apply);
           if (hasSameCounts(delta)) {
@@ -79,7 +80,7 @@ final class RemoteApps {
         usesDelta = false;
         cache = new ListingCache(); // The full registry can have the same text as this delta.
       }
-      Listing listing = cache.convert(server.get("/apps"), this::replaceAll);
+      Listing listing = cache.convert(eureka.registry(), this::replaceAll);
       if (isDue) {
         fullReadNanos = now + FULL_READ_INTERVAL.toNanos();
         usesDelta = true;
@@ -106,9 +107,8 @@ final class RemoteApps {
           String key = json.path("app").asText() + "/" + id;
           long updatedMillis = json.path("lastUpdatedTimestamp").asLong();
           Registration known = registrations.get(key);
-          // Eureka caches the delta apart from the full registry, so the delta can be older. It
-          // would
-          // undo what the full read has found, and then match its own hash code.
+          // Eureka caches the delta apart from the full registry, so the delta can be older.
+          // It would undo what the full read has found, and then match its own hash code.
           if (known != null && updatedMillis < known.updatedMillis) {
             return;
           }

@@ -198,7 +198,8 @@ public record ComparedServer(
       return status;
     }
 
-    String header(String name) {
+    @Override
+    public String header(String name) {
       return headers.firstValue(name).orElse("");
     }
 

@@ -7,6 +7,7 @@ import dev.muster.compat.consul.kv.KvLocks;
 import dev.muster.migration.compare.ComparedServer.Response;
 import dev.muster.migration.compare.ComparisonPlan.Query;
 import dev.muster.migration.compare.MusterNamespace.Item;
+import dev.muster.outbound.ConsulApi;
 import java.net.URLDecoder;
 import java.util.ArrayList;
 import java.util.Base64;
@@ -24,17 +25,16 @@ public final class ConsulReader {
   private ConsulReader() {}
 
   public static ComparisonPlan plan(ComparedServer consul, String token, MusterNamespace muster) {
-    ComparedServer old =
-        (token.isEmpty() ? consul : consul.with("X-Consul-Token", token)).withBasePath("/v1");
-    ComparedServer adapter = muster.adapter("/v1");
+    ComparedServer old = token.isEmpty() ? consul : consul.with("X-Consul-Token", token);
+    ComparedServer adapter = muster.adapter("");
     Set<String> services = new TreeSet<>();
     Set<String> keys = new TreeSet<>();
     for (ComparedServer server : List.of(old, adapter)) {
-      Response list = get(server, "/kv/?keys");
-      if (!list.isMissing()) {
+      Response list = whole(api(server).key("", "keys"));
+      if (!ConsulApi.isMissing(list)) {
         list.json("").forEach(key -> keys.add(key.asText()));
       }
-      get(server, "/catalog/services").json("").fieldNames().forEachRemaining(services::add);
+      whole(api(server).services("")).json("").fieldNames().forEachRemaining(services::add);
     }
     services.remove("consul");
     Set<String> secrets =
@@ -74,14 +74,13 @@ public final class ConsulReader {
 
   /** Returns the server's own datacenter, which Consul lists first because it is the nearest. */
   private static String datacenter(ComparedServer server) {
-    return server.get("/catalog/datacenters").json("/0").asText();
+    return api(server).get("/catalog/datacenters", "").json("/0").asText();
   }
 
   private static Optional<Map<String, ComparedValue>> entry(
       ComparedServer server, String key, boolean secret, boolean skipsLocks) {
-    String[] segments = key.split("/", -1);
-    Response response = get(server, "/kv" + "/%s".repeat(segments.length), (Object[]) segments);
-    if (response.isMissing()) {
+    Response response = whole(api(server).key(key, ""));
+    if (ConsulApi.isMissing(response)) {
       return Optional.empty();
     }
     JsonNode entry = response.json("/0");
@@ -101,7 +100,7 @@ public final class ConsulReader {
   private static Map<String, Map<String, ComparedValue>> instances(
       ComparedServer server, String name, BridgeCopies copies) {
     Map<String, Map<String, ComparedValue>> instances = new TreeMap<>();
-    for (JsonNode entry : get(server, "/health/service/%s", name).json("")) {
+    for (JsonNode entry : whole(api(server).instances(name)).json("")) {
       JsonNode service = entry.path("Service");
       Map<String, ComparedValue> fields = ComparedValue.fields(service, false);
       // Newer versions add fields, which have their zero value unless the feature is in use.
@@ -128,9 +127,12 @@ public final class ConsulReader {
     return instances;
   }
 
-  private static Response get(ComparedServer server, String path, Object... arguments) {
-    Response response = server.get(path, arguments);
-    if (response.header("X-Consul-Results-Filtered-By-ACLs").equals("true")) {
+  private static ConsulApi<Response> api(ComparedServer server) {
+    return new ConsulApi<>(server, "");
+  }
+
+  private static Response whole(Response response) {
+    if (ConsulApi.isFiltered(response)) {
       throw response.failure("only the part that the token may read");
     }
     return response;

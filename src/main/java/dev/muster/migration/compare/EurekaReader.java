@@ -2,6 +2,7 @@ package dev.muster.migration.compare;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.muster.migration.compare.ComparisonPlan.Query;
+import dev.muster.outbound.EurekaApi;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -53,7 +54,8 @@ public final class EurekaReader {
   private static Map<String, Map<String, ComparedValue>> instances(
       ComparedServer server, BridgeCopies copies) {
     Map<String, Map<String, ComparedValue>> instances = new TreeMap<>();
-    for (JsonNode app : list(server.get("/apps/").json("/applications").path("application"))) {
+    JsonNode registry = new EurekaApi<>(server).registry().json("/applications");
+    for (JsonNode app : list(registry.path("application"))) {
       for (JsonNode instance : list(app.path("instance"))) {
         Map<String, ComparedValue> fields = ComparedValue.fields(instance, false);
         fields.keySet().removeAll(IGNORED);

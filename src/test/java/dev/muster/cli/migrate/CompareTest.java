@@ -156,7 +156,7 @@ class CompareTest {
       Run run = run(2, "compare", "eureka", "--with=http://" + url);
       assertFalse(run.toString().contains("hunter2"), run::toString);
     }
-    responses.put("GET /apps/", "{'applications': {}}");
+    responses.put("GET /apps", "{'applications': {}}");
     assertTrue(exits(2, "eureka", "--url=http://" + closed).err.contains("Muster is unreachable"));
     String failover = "--url=http://" + closed + "," + environment.get("MUSTER_URL");
     assertTrue(exits(2, "eureka", failover).out.contains("nothing to compare"));
