@@ -55,37 +55,43 @@ public final class ServiceSettingsStore {
       UnaryOperator<ServiceSettings> change) {
     Path path = InstanceKey.servicePath(namespace, service);
     return DiscoveryErrors.retryLoop(service)
-        .run(() -> tryUpdate(namespace, path, expectedRevision, change));
+        .runOnLatest(store, state -> tryUpdate(state, namespace, path, expectedRevision, change));
   }
 
   /** Deletes a service's settings, and yields the resulting revision. */
   public CompletableFuture<Long> reset(
       String namespace, String service, @Nullable Long expectedRevision) {
-    Path path = InstanceKey.servicePath(namespace, service);
+    Path path = InstanceKey.servicePath(namespace, service).child(ServiceSettings.NODE);
     return DiscoveryErrors.retryLoop(service)
-        .run(
-            () -> tryReset(namespace, service, path.child(ServiceSettings.NODE), expectedRevision));
+        .runOnLatest(
+            store,
+            state -> {
+              Node before = state.tree().find(path);
+              if (before == null) {
+                throw DiscoveryErrors.unknownService(namespace, service);
+              }
+              requireRevision(service, before, expectedRevision);
+              List<Guard> guards = List.of(Guard.asRead(path, before));
+              return RetryLoop.commit(
+                  store, DiscoveryErrors.CONFLICTS, guards, List.of(new Change.Delete(path)));
+            });
   }
 
   private CompletableFuture<Attempt<SettingsWritten>> tryUpdate(
+      State state,
       String namespace,
       Path service,
       @Nullable Long expectedRevision,
       UnaryOperator<ServiceSettings> change) {
-    State state = store.local();
+
     Node services = state.tree().find(InstanceKey.namespacePath(namespace));
     if (services == null || !NamespaceNodes.exists(state, namespace)) {
-      return RetryLoop.retryIfFound(
-          store,
-          latest -> NamespaceNodes.exists(latest, namespace),
-          DiscoveryErrors.unknownNamespace(namespace));
+      throw DiscoveryErrors.unknownNamespace(namespace);
     }
     Node node = state.tree().find(service);
     Node before = ServiceSettings.node(node);
     Path path = service.child(ServiceSettings.NODE);
-    if (hasOtherRevision(before, expectedRevision)) {
-      return failIfStillConflicting(path, service.name(), expectedRevision);
-    }
+    requireRevision(service.name(), before, expectedRevision);
     if (node == null) {
 
       DiscoveryLimits.checkServiceLimit(services);
@@ -108,46 +114,15 @@ public final class ServiceSettingsStore {
                     updated, before == null, unchanged ? revision(before) : revision, revision)));
   }
 
-  private CompletableFuture<Attempt<Long>> tryReset(
-      String namespace, String service, Path path, @Nullable Long expectedRevision) {
-    Node before = store.local().tree().find(path);
-    if (before == null) {
-      return RetryLoop.retryIfFound(
-          store,
-          latest -> latest.tree().find(path) != null,
-          DiscoveryErrors.unknownService(namespace, service));
+  private static void requireRevision(
+      String service, @Nullable Node settings, @Nullable Long expected) {
+    if (expected != null && expected != revision(settings)) {
+      throw DiscoveryErrors.conflict(
+          "the configuration of service '" + service + "'", expected, revision(settings));
     }
-    if (hasOtherRevision(before, expectedRevision)) {
-      return failIfStillConflicting(path, service, expectedRevision);
-    }
-    return RetryLoop.commit(
-        store,
-        DiscoveryErrors.CONFLICTS,
-        List.of(Guard.asRead(path, before)),
-        List.of(new Change.Delete(path)));
-  }
-
-  private static boolean hasOtherRevision(@Nullable Node before, @Nullable Long expectedRevision) {
-    return expectedRevision != null && expectedRevision != revision(before);
   }
 
   private static long revision(@Nullable Node node) {
     return node == null ? 0 : node.stat().modifiedRevision();
-  }
-
-  private <T> CompletableFuture<Attempt<T>> failIfStillConflicting(
-      Path path, String service, @Nullable Long expectedRevision) {
-    return store
-        .linearizable()
-        .thenApply(latest -> {
-          Node current = latest.tree().find(path);
-          if (expectedRevision != null && hasOtherRevision(current, expectedRevision)) {
-            throw DiscoveryErrors.conflict(
-                "the configuration of service '" + service + "'",
-                expectedRevision,
-                revision(current));
-          }
-          return Attempt.retry();
-        });
   }
 }

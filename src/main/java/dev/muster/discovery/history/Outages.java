@@ -24,8 +24,7 @@ public final class Outages {
    */
   public static CompletableFuture<Long> dismiss(ReplicatedStore store, Path service, String actor) {
     return DiscoveryErrors.retryLoop(service.name())
-        .run(
-            () -> store.linearizable().thenCompose(state -> attempt(store, state, service, actor)));
+        .runOnLatest(store, state -> attempt(store, state, service, actor));
   }
 
   private static CompletableFuture<Attempt<Long>> attempt(

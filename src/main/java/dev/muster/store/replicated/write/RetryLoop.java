@@ -44,6 +44,15 @@ public record RetryLoop(int attemptsMax, Supplier<RuntimeException> contention) 
         });
   }
 
+  /**
+   * Like {@link #run}, but gives each attempt a linearizable state. That costs a round trip, and
+   * lets the attempt fail at once if something is missing. It suits writes that are rare.
+   */
+  public <T> CompletableFuture<T> runOnLatest(
+      ReplicatedStore store, Function<State, CompletableFuture<Attempt<T>>> attempt) {
+    return run(() -> store.linearizable().thenCompose(attempt));
+  }
+
   /** Returns the first result that is not a conflict or, at the limit, the last conflict. */
   public static <T> CompletableFuture<T> repeat(
       int attemptsMax, Supplier<CompletableFuture<T>> attempt, Predicate<T> isConflict) {
@@ -70,14 +79,13 @@ public record RetryLoop(int attemptsMax, Supplier<RuntimeException> contention) 
             first instanceof WriteDecision.Submit
                 ? CompletableFuture.completedFuture(first)
                 : store.linearizable().thenCompose(decide))
-        .thenCompose(decision -> {
-          if (decision instanceof WriteDecision.Fail<T> fail) {
-            throw fail.error();
-          }
-          return decision instanceof WriteDecision.Return<T> answer
-              ? CompletableFuture.completedFuture(Attempt.done(answer.result()))
-              : submit.apply((WriteDecision.Submit<T>) decision);
-        });
+        .thenCompose(decision ->
+            switch (decision) {
+              case WriteDecision.Fail<T>(var error) -> throw error;
+              case WriteDecision.Return<T>(var result) ->
+                  CompletableFuture.completedFuture(Attempt.done(result));
+              case WriteDecision.Submit<T> write -> submit.apply(write);
+            });
   }
 
   /** Ends an attempt with a transaction's revision. Fails if a rejection is no conflict. */
