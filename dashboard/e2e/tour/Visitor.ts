@@ -8,13 +8,16 @@ const REFUSAL = "The tour changes nothing.";
 const LOAD_MILLIS = 30_000;
 
 /** Tells whether an error response is part of a page's normal work. */
-function isExpected(response: Response): boolean {
+async function isExpected(response: Response): Promise<boolean> {
   const { pathname, searchParams } = new URL(response.url());
   // A node runs only a few dry runs at a time, and the page repeats one that has to wait.
   if (response.status() === 429) return searchParams.has("dryRun");
-  // A dialog shows the harms for which its dry run is refused.
-  if (response.status() === 409) return searchParams.has("dryRun");
   const [, namespace, rest = ""] = /\/namespaces\/([^/]+)\/(.*)/.exec(pathname) ?? [];
+  // The dialog that deletes a file of the running cart shows that refusal of its dry run.
+  if (response.status() === 409 && rest === "change-requests" && searchParams.has("dryRun")) {
+    const { code, allow } = (await response.json()) as { code: string; allow?: string };
+    return code === "harmful-change" && allow === "drop";
+  }
   if (response.status() !== 404 || namespace === undefined) return false;
   // Pages ask whether these exist. Events also mention the deleted namespaces of earlier tests.
   return /^(source$|(history|rollouts|schemas)\/)/.test(rest) || namespace !== NAMESPACE;
@@ -27,7 +30,7 @@ function isExpected(response: Response): boolean {
 export class Visitor {
   private readonly faults = new Set<string>();
   private readonly dialogs = new Set<string>();
-  private readonly loading = new Set<Request>();
+  private readonly loading = new Set<Request | Response>();
   private requests = 0;
   private downloads = 0;
   private action = "start";
@@ -55,8 +58,7 @@ export class Visitor {
       if (error !== "net::ERR_ABORTED") this.report(`${error} for ${request.url()}`);
     });
     page.on("response", (response) => {
-      if (response.status() >= 400 && !isExpected(response))
-        this.report(`${response.status()} for ${new URL(response.url()).pathname}`);
+      if (response.status() >= 400) void this.judge(response);
     });
     page.on("download", () => this.downloads++);
     // The browser's own prompt only asks whether to discard unsaved input.
@@ -92,6 +94,14 @@ export class Visitor {
 
   report(fault: string): void {
     this.faults.add(`${this.action}: ${fault}`);
+  }
+
+  /** Reports an unexpected error response. The page has not settled until its body is read. */
+  private async judge(response: Response): Promise<void> {
+    this.loading.add(response);
+    if (!(await isExpected(response).catch(() => false)))
+      this.report(`${response.status()} for ${new URL(response.url()).pathname}`);
+    this.loading.delete(response);
   }
 
   /** Runs an action, and reports its failure as a fault. */

@@ -3,6 +3,7 @@ package dev.muster.release;
 import static org.junit.jupiter.api.Assertions.assertAll;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.core.type.TypeReference;
 import dev.muster.cluster.MusterProcess;
@@ -11,6 +12,7 @@ import java.nio.file.FileSystem;
 import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
@@ -27,9 +29,13 @@ record Fixture(Path directory, RequestScript script, Map<String, String> expecte
    */
   private static final String RETAINED_COPY = "/namespaces/bridged/services/old/instances ";
 
-  private static final String RENAMED_PAST =
-      "/namespaces/renamed/(history/(third|new/a).yaml /(releases length|revision)"
-          + "|configs /items/(\\d/created|[01]/modified))";
+  private static final String RENAMED = "/namespaces/renamed/";
+
+  /** The release whose renames left the dates and earlier releases under the old name. */
+  private static final String FORGETFUL_RELEASE = "7ea97670";
+
+  /** Starts an expected value that is a lower bound, such as the revision before a migration. */
+  private static final String ABOVE = "above ";
 
   private static final String SESSIONS = "/sessions /sessions";
   private static final String HALTED_ROLLOUT = "/namespaces/halted/change-requests/1/progress ";
@@ -56,8 +62,9 @@ record Fixture(Path directory, RequestScript script, Map<String, String> expecte
         .forEach(service -> expected.remove("/namespaces/" + service + "/instances/a /revision"));
     // A silent client drops out of this count after a while. The list of failures keeps it.
     expected.remove(HALTED_ROLLOUT + "/applications/0/failed");
-    // Renamed items get their earlier releases and dates, which MigrationsTest checks.
-    expected.keySet().removeIf(key -> key.matches(RENAMED_PAST));
+    if (release.equals(FORGETFUL_RELEASE)) {
+      expectThePastOfRenamedItems(expected);
+    }
     if (!name.equals("log.zip")) {
       expected.keySet().removeIf(key -> key.startsWith(RETAINED_COPY));
     }
@@ -71,6 +78,21 @@ record Fixture(Path directory, RequestScript script, Map<String, String> expecte
         directory,
         new RequestScript(release, readMap(directory.resolve("variables.json"))),
         expected);
+  }
+
+  /** The migration gives renamed items their earlier releases, and the dates of the first one. */
+  private static void expectThePastOfRenamedItems(Map<String, String> expected) {
+    expected.put(RENAMED + "history/new/a.yaml /releases length", "2");
+    expected.put(RENAMED + "history/third.yaml /releases length", "4");
+    // The timeline has the times at which old/a.yaml, old/b.yaml and first.yaml were published.
+    Map.of("0/created", 5, "0/modified", 5, "1/created", 4, "1/modified", 4, "3/created", 9)
+        .forEach((date, change) ->
+            expected.put(
+                RENAMED + "configs /items/" + date,
+                expected.get(RENAMED + "changes /changes/" + change + "/at")));
+    for (String item : List.of("new/a.yaml", "third.yaml")) {
+      expected.compute(RENAMED + "history/" + item + " /revision", (_, was) -> ABOVE + was);
+    }
   }
 
   /**
@@ -112,6 +134,15 @@ record Fixture(Path directory, RequestScript script, Map<String, String> expecte
     assertFalse(expected.isEmpty());
     assertAll(
         expected.keySet().stream()
-            .map(key -> () -> assertEquals(expected.get(key), actual.get(key), key)));
+            .map(key -> () -> assertValue(expected.get(key), actual.get(key), key)));
+  }
+
+  private static void assertValue(String expected, String actual, String key) {
+    if (expected.startsWith(ABOVE)) {
+      long bound = Long.parseLong(expected.substring(ABOVE.length()));
+      assertTrue(Long.parseLong(actual) > bound, key + " is " + actual);
+    } else {
+      assertEquals(expected, actual, key);
+    }
   }
 }

@@ -8,20 +8,37 @@ import static org.hamcrest.Matchers.equalTo;
 import static org.hamcrest.Matchers.hasItem;
 import static org.hamcrest.Matchers.not;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 
-import dev.muster.cluster.Await;
+import dev.muster.access.identity.Identity;
 import dev.muster.config.ConfigLimits;
+import dev.muster.config.change.HarmRule;
+import dev.muster.config.change.Rename;
+import dev.muster.config.change.request.ChangePipeline.ReviewMode;
+import dev.muster.config.change.request.Submission;
+import dev.muster.config.history.Origin;
+import dev.muster.config.history.Renaming;
+import dev.muster.error.ErrorCode;
+import dev.muster.error.MusterException;
 import dev.muster.protocol.rest.TokensOnly;
+import dev.muster.service.Call;
+import dev.muster.service.Caller;
+import dev.muster.service.Policy;
+import dev.muster.service.config.transfer.ChangeOptions;
+import dev.muster.service.config.transfer.ChangeService;
+import dev.muster.service.config.transfer.Transfer;
+import dev.muster.store.core.State;
+import dev.muster.store.replicated.ReplicatedStore;
 import io.quarkus.test.junit.QuarkusTest;
 import io.quarkus.test.junit.TestProfile;
 import io.restassured.http.ContentType;
 import io.restassured.response.ValidatableResponse;
-import java.util.ArrayList;
+import jakarta.inject.Inject;
+import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
+import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -30,6 +47,10 @@ import org.junit.jupiter.api.Test;
 @TestProfile(TokensOnly.class)
 class FolderChangesTest extends AccessFixture {
   private String namespace;
+
+  @Inject ReplicatedStore store;
+  @Inject Policy policy;
+  @Inject ChangeService changes;
 
   @BeforeEach
   void createNamespace() {
@@ -191,26 +212,30 @@ class FolderChangesTest extends AccessFixture {
 
   @Test
   void theLoserOfTwoRenamesGetsAConflict() {
-    var losses = new ArrayList<String>();
-    // The loser gets 404 if it starts late, so this repeats until both have planned in time.
-    Await.until(
-        "two renames overlap",
-        () -> {
-          String name = uniqueName("item");
-          put(name, "a: 1");
-          Stream.of("x", "y")
-              .map(suffix -> "/rename/%s?to=%s%s".formatted(name, name, suffix))
-              .map(path ->
-                  CompletableFuture.supplyAsync(
-                      () -> post(admin, path).extract(), Thread::startVirtualThread))
-              .toList()
-              .stream()
-              .map(CompletableFuture::join)
-              .filter(response -> response.statusCode() != 200 && response.statusCode() != 404)
-              .forEach(response -> losses.add(response.path("code")));
-          return !losses.isEmpty();
-        });
-    assertEquals(List.of("revision-conflict"), losses);
+    put("a.yaml", "a: 1");
+    // A request cannot be paused after its plan, so the loser takes the service's two steps itself.
+    State state = store.linearizable().join();
+    var renaming = new Renaming("a.yaml", "loser.yaml");
+    var call = new Call(policy, new Caller(Identity.ANYONE, "127.0.0.1", "", null, Map.of()));
+    var options = new ChangeOptions(false, false, ReviewMode.NEVER, null);
+    Submission planned =
+        changes.prepare(
+            call,
+            state,
+            namespace,
+            Rename.changes(state, namespace, renaming),
+            Origin.DIRECT.withRenaming(renaming),
+            "",
+            HarmRule.NONE,
+            options);
+
+    post(admin, "/rename/a.yaml?to=winner.yaml").statusCode(200);
+
+    var loser = changes.submit(call, planned, Transfer.Source.of(""), options);
+    var loss =
+        assertThrows(MusterException.class, () -> loser.await().atMost(Duration.ofMinutes(1)));
+    assertEquals(ErrorCode.REVISION_CONFLICT, loss.code());
+    assertEquals(List.of("winner.yaml"), items());
   }
 
   @Test
