@@ -1,6 +1,5 @@
 package dev.muster.backup;
 
-import dev.muster.config.WriteResult;
 import dev.muster.config.change.SchemaWriter;
 import dev.muster.config.history.Retention;
 import dev.muster.config.review.ChangeRule;
@@ -58,8 +57,10 @@ public final class SettingsRestore {
             new Step(
                 "Deletes the schema of '" + schema.target() + "'.",
                 () ->
-                    requireAccepted(
-                        schemas.delete(namespace, schema.target(), unchanged(schema)).join())));
+                    schemas
+                        .delete(namespace, schema.target(), unchanged(schema))
+                        .join()
+                        .orThrow()));
       }
     }
     for (Schema schema : schemasIn(saved)) {
@@ -173,16 +174,16 @@ public final class SettingsRestore {
   }
 
   private void putSchema(Schema schema, @Nullable Schema existing) {
-    requireAccepted(
-        schemas
-            .copy(
-                namespace,
-                schema.target(),
-                schema.scope(),
-                schema.node().data(),
-                schema.enforcesFormats(),
-                unchanged(existing))
-            .join());
+    schemas
+        .copy(
+            namespace,
+            schema.target(),
+            schema.scope(),
+            schema.node().data(),
+            schema.enforcesFormats(),
+            unchanged(existing))
+        .join()
+        .orThrow();
   }
 
   private void putSettings(PSortedMap<String, String> settings, @Nullable Node existing) {
@@ -193,12 +194,6 @@ public final class SettingsRestore {
             : List.of(new Guard.Modified(path, existing.stat().modifiedRevision()));
     var write = new Command.Transact(guards, List.of(new Change.SetAttributes(path, settings)));
     RejectedException.requireDone(store.submit(write).join());
-  }
-
-  private static void requireAccepted(WriteResult result) {
-    if (result instanceof WriteResult.Rejected rejected) {
-      throw rejected.toException();
-    }
   }
 
   private static Precondition unchanged(@Nullable Schema schema) {

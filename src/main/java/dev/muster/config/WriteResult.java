@@ -9,6 +9,14 @@ import org.jspecify.annotations.Nullable;
 /** The result of a configuration write. */
 public sealed interface WriteResult {
 
+  /** Returns this result, or throws it if it is a rejection. */
+  default WriteResult orThrow() {
+    if (this instanceof Rejected rejected) {
+      throw rejected.toException();
+    }
+    return this;
+  }
+
   /** How a successful write changed its target. */
   enum Effect {
     CREATED,
@@ -75,7 +83,7 @@ public sealed interface WriteResult {
       }
     }
 
-    /** Returns the exception with which a planner reports this rejection. */
+    /** Returns the exception with which a planner or a service reports this rejection. */
     public RejectedWriteException toException() {
       return new RejectedWriteException(this);
     }

@@ -1,7 +1,6 @@
 package dev.muster.gitsource;
 
 import dev.muster.config.DisplayText;
-import dev.muster.config.WriteResult;
 import dev.muster.config.label.SharedLabel;
 import dev.muster.config.label.write.LabelContents;
 import dev.muster.config.label.write.LabelWriter;
@@ -84,10 +83,7 @@ public final class LabelNamespaces {
   }
 
   private static void delete(ReplicatedStore store, String namespace) {
-    if (new Namespaces(store).delete(namespace, true, new Precondition.None()).join()
-        instanceof WriteResult.Rejected rejected) {
-      throw rejected.toException();
-    }
+    new Namespaces(store).delete(namespace, true, new Precondition.None()).join().orThrow();
   }
 
   /** Brings the namespaces in line with the repositories, and records which labels are left out. */

@@ -14,6 +14,8 @@ public enum Action {
   ADMIN_READ("read", Verb.ADMIN, Audit.DENIALS),
   /** Recorded instead of a read that returned a secret to a person. */
   SECRET_REVEAL("secret.reveal", Verb.REVEAL, Audit.ALWAYS),
+  /** Recorded instead of a read that returned a secret's keys, with masks for their values. */
+  SECRET_INSPECT("secret.inspect", Verb.REVEAL, Audit.ALWAYS),
 
   // Namespaces and configuration
   NAMESPACE_PUT("namespace.put", Verb.ADMIN, Audit.ALWAYS),

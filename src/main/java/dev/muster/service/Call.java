@@ -22,7 +22,6 @@ import dev.muster.subscription.Library;
 import dev.muster.subscription.Protocols;
 import io.smallrye.mutiny.Uni;
 import java.time.Duration;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -47,7 +46,8 @@ public final class Call {
   private String protocol = Protocols.REST;
   private @Nullable String application;
   private boolean isKnownProcess;
-  private volatile WriteOptions options = WriteOptions.NONE;
+  private volatile String declaredAuthor = "";
+  private volatile String message = "";
   private List<Fence> fences = List.of();
   private UnaryOperator<Address> checkedAs = UnaryOperator.identity();
   private volatile @Nullable ServiceOperation operation;
@@ -162,24 +162,19 @@ public final class Call {
     return this;
   }
 
-  public WriteOptions options() {
-    return options;
-  }
-
-  /** Changes the options of the change that this call writes. */
-  public Call with(UnaryOperator<WriteOptions> change) {
-    options = change.apply(options);
+  /** Sets the author that the caller declares, and its reason. Either may be empty. */
+  public Call attributedTo(String author, String reason) {
+    declaredAuthor = author;
+    message = reason;
     return this;
   }
 
-  /** Lets the change do some harms, apart from those that a member does not know yet. */
-  public Call allowing(Set<Harm> harms) {
-    if (!harms.isEmpty()) {
-      Set<Harm> known = new HashSet<>(harms);
-      known.removeIf(harm -> !harm.isKnownIn(policy.store().local()));
-      options = options.allowing(known);
-    }
-    return this;
+  public String declaredAuthor() {
+    return declaredAuthor;
+  }
+
+  String message() {
+    return message;
   }
 
   /** Makes writes fail unless these locks are still held with the given fencing tokens. */
@@ -424,7 +419,7 @@ public final class Call {
   /** Returns the author to store with a change, such as {@code ann via deploy-token}. */
   public String author() {
     String name = caller.identity().name();
-    String declaredAuthor = options.author();
+
     if (name.isEmpty() || name.equals(declaredAuthor)) {
       return declaredAuthor;
     }
@@ -438,8 +433,20 @@ public final class Call {
 
   /** Returns the validated author and message for a release. */
   public Publication publication() {
-    return new Publication(author(), options.message(), options.skipsBake(), options.allowed())
-        .validated();
+    return publication(WriteOptions.NONE);
+  }
+
+  public Publication publication(WriteOptions options) {
+    Set<Harm> allowed = options.allowedIn(policy.store().local());
+    return new Publication(author(), message, options.skipsBake(), allowed).validated();
+  }
+
+  /** Adds options that the work has found to the audit event of the latest operation. */
+  public void audit(WriteOptions options) {
+    ServiceOperation current = operation;
+    if (current != null) {
+      current.auditing(options);
+    }
   }
 
   /** Creates a record for the replicated audit trail, and adds its details to the audit event. */
@@ -447,7 +454,7 @@ public final class Call {
       Action action, String subject, Map<String, String> details) {
     AuditedOperation created =
         new AuditedOperation(
-            action.auditName(), subject, author(), options.message(), caller.address(), details);
+            action.auditName(), subject, author(), message, caller.address(), details);
     auditRecord = created;
     return created;
   }
@@ -467,10 +474,12 @@ public final class Call {
     reveals().addDecrypted(namespace, item, ciphertext);
   }
 
-  /** Takes back the marks, because the secrets have been masked in the result. */
-  public synchronized void unmarkSecrets() {
+  /** Records that the result has masks in place of the values of the marked secrets. */
+  public synchronized void markSecretsMasked() {
     revealedSecret = false;
-    reveals = null;
+    if (reveals != null) {
+      reveals.markMasked();
+    }
   }
 
   private synchronized Reveals reveals() {

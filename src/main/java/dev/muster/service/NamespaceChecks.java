@@ -1,6 +1,6 @@
 package dev.muster.service;
 
-import dev.muster.config.WriteResult.Rejected;
+import dev.muster.config.WriteResult;
 import dev.muster.config.namespace.Namespaces;
 import dev.muster.error.ErrorCode;
 import dev.muster.error.MusterException;
@@ -31,12 +31,7 @@ public final class NamespaceChecks {
   public static Uni<Void> create(ReplicatedStore store, String name) {
     return Workers.resumeOnEventLoop(
             Uni.createFrom().completionStage(() -> new Namespaces(store).ensure(name)))
-        .invoke(result -> {
-          if (result instanceof Rejected rejection) {
-            throw new MusterException(rejection.code(), rejection.detail())
-                .with(rejection.members());
-          }
-        })
+        .invoke(WriteResult::orThrow)
         .replaceWithVoid();
   }
 

@@ -28,6 +28,17 @@ final class Reveals {
   private final SortedSet<String> decrypted = new TreeSet<>();
   private final SortedSet<String> ciphertexts = new TreeSet<>();
 
+  private boolean isMasked;
+
+  synchronized void markMasked() {
+    isMasked = true;
+  }
+
+  /** Returns whether the result shows only the keys of these secrets. */
+  synchronized boolean isMasked() {
+    return isMasked;
+  }
+
   synchronized void addPermitted(String namespace, String item) {
     permitted.add(new ItemName(namespace, item));
   }

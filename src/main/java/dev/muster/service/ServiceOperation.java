@@ -16,6 +16,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -37,6 +38,8 @@ public final class ServiceOperation {
   /** Null unless the action is always audited. */
   private final @Nullable AuditedStore writes;
 
+  private volatile boolean skipsCanary;
+  private volatile Set<Harm> allowed = Set.of();
   private volatile Runnable onRecorded = () -> {};
 
   ServiceOperation(Policy policy, Call call, Action action) {
@@ -61,6 +64,13 @@ public final class ServiceOperation {
 
   public ServiceOperation requiring(@Nullable Verb verb, Address resource) {
     permissions.add(new Permission(verb, resource));
+    return this;
+  }
+
+  /** Adds a declined canary and the allowed harms to the audit event. */
+  public synchronized ServiceOperation auditing(WriteOptions more) {
+    skipsCanary = skipsCanary || more.skipsCanary();
+    allowed = Harm.union(allowed, more.allowed());
     return this;
   }
 
@@ -195,11 +205,13 @@ public final class ServiceOperation {
       return Uni.createFrom().voidItem();
     }
     long revision = Math.max(0, result.revision());
-    return await(record(Action.SECRET_REVEAL, outcome, error, revision, items));
+    Action recorded = reveals.isMasked() ? Action.SECRET_INSPECT : Action.SECRET_REVEAL;
+    return await(record(recorded, outcome, error, revision, items));
   }
 
   private boolean isRepeated(Reveals reveals, Versioned<?> result, AuditOutcome outcome) {
-    if (call.isInteractive()) {
+    // Each comparison of masks may test another guess, although the secret is the same.
+    if (call.isInteractive() || reveals.isMasked()) {
       return false;
     }
     String ofItems = reveals.versions(policy.store().local(), result.revision());
@@ -273,11 +285,11 @@ public final class ServiceOperation {
       List<String> items) {
     Caller caller = call.caller();
     Map<String, String> details = new TreeMap<>(call.auditDetails());
-    if (call.options().skipsCanary()) {
+    if (skipsCanary) {
       details.put("steps", "none");
     }
-    if (!call.options().allowed().isEmpty()) {
-      details.put("allow", Harm.join(call.options().allowed()));
+    if (!allowed.isEmpty()) {
+      details.put("allow", Harm.join(allowed));
     }
     if (outcome == AuditOutcome.REFUSED && error != null) {
       details.put("why", error.detail()); // A denial names permissions, never content.
@@ -287,11 +299,11 @@ public final class ServiceOperation {
         new AuditEntry(
             identity.name(),
             identity.kind() == Identity.Kind.ANYONE ? "" : identity.kind().text(),
-            call.options().author(),
+            call.declaredAuthor(),
             caller.address(),
             recorded.auditName(),
             subject(),
-            call.options().message(),
+            call.message(),
             outcome,
             error == null ? null : error.code().text(),
             revision,

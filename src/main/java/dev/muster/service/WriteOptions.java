@@ -1,43 +1,33 @@
 package dev.muster.service;
 
 import dev.muster.config.harm.Harm;
+import dev.muster.store.core.State;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
- * What a caller asks of the change that it writes. The audit event records it.
+ * What a caller asks of the change that it writes.
  *
- * @param author the one that the caller declares, which may be empty
  * @param skipsCanary whether the caller declines the canary, even a required one
- * @param endsRollouts whether the write may abort a rollout of its item
- * @param allowed the harms that the change may do
+ * @param endsRollouts whether the write may abort a rollout of its items
+ * @param allowed the harms that the change may do. Store only those of {@link #allowedIn}
  */
 public record WriteOptions(
-    String author,
-    String message,
-    boolean skipsBake,
-    boolean skipsCanary,
-    boolean endsRollouts,
-    Set<Harm> allowed) {
-  static final WriteOptions NONE = new WriteOptions("", "", false, false, false, Set.of());
+    boolean skipsBake, boolean skipsCanary, boolean endsRollouts, Set<Harm> allowed) {
+  public static final WriteOptions NONE = allowing(Set.of());
 
-  public WriteOptions attributedTo(String name, String reason) {
-    return new WriteOptions(name, reason, skipsBake, skipsCanary, endsRollouts, allowed);
-  }
-
-  public WriteOptions withoutBake() {
-    return new WriteOptions(author, message, true, skipsCanary, endsRollouts, allowed);
+  public static WriteOptions allowing(Set<Harm> harms) {
+    return new WriteOptions(false, false, false, harms);
   }
 
   public WriteOptions withoutCanary() {
-    return new WriteOptions(author, message, skipsBake, true, endsRollouts, allowed);
+    return new WriteOptions(skipsBake, true, endsRollouts, allowed);
   }
 
-  public WriteOptions endingRollouts() {
-    return new WriteOptions(author, message, skipsBake, true, true, allowed);
-  }
-
-  WriteOptions allowing(Set<Harm> more) {
-    return new WriteOptions(
-        author, message, skipsBake, skipsCanary, endsRollouts, Harm.union(allowed, more));
+  /** Returns the allowed harms, apart from those that a member does not know yet. */
+  public Set<Harm> allowedIn(State state) {
+    return allowed.isEmpty()
+        ? allowed
+        : allowed.stream().filter(harm -> harm.isKnownIn(state)).collect(Collectors.toSet());
   }
 }

@@ -3,7 +3,6 @@ package dev.muster.bridge.follow;
 import dev.muster.bridge.follow.ConfigSnapshot.SnapshotItem;
 import dev.muster.bridge.follow.NamespaceSetup.LabelSnapshot;
 import dev.muster.bridge.follow.NamespaceSetup.SetupLabel;
-import dev.muster.config.WriteResult;
 import dev.muster.config.item.Content;
 import dev.muster.config.item.ItemMetadata;
 import dev.muster.config.label.SharedLabel;
@@ -62,10 +61,7 @@ record FollowedLabels(ReplicatedStore store, Secrets secrets, String namespace, 
   }
 
   private void delete(SharedLabel label) {
-    if (new Namespaces(store).delete(label.namespace(), true, new Precondition.None()).join()
-        instanceof WriteResult.Rejected rejected) {
-      throw rejected.toException();
-    }
+    new Namespaces(store).delete(label.namespace(), true, new Precondition.None()).join().orThrow();
   }
 
   /** Returns the version that it has written. */

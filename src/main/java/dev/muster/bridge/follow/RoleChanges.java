@@ -313,9 +313,7 @@ public class RoleChanges {
           // The rollout has changed, and the next sync tries again.
           throw new GuardedStore.ObsoleteSyncException();
         }
-        if (done.result() instanceof WriteResult.Rejected rejected) {
-          throw rejected.toException();
-        }
+        done.result().orThrow();
       }
     }
   }

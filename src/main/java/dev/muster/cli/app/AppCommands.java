@@ -118,16 +118,14 @@ public record AppCommands(ConnectionOptions connection, Terminal terminal) {
                 .param("labels", labels)
                 .param("as", as);
     String as = form != null ? form : terminal.json ? "json" : "properties";
-    var response = api.send(effective.apply(as));
-    try (InputStream body = response.body()) {
-      if (mask.appliesTo(response)) {
-        // Only JSON marks the secrets.
-        printMasked(
-            EffectiveResponse.of(as.equals("json") ? response : api.send(effective.apply("json"))),
-            as);
-      } else {
-        terminal.content(body.readAllBytes());
-      }
+    // Only JSON can be masked. The server names the forms if this one is unknown.
+    if (mask.isOn() && (as.equals("json") || PropertyForm.named(as).isPresent())) {
+      printMasked(
+          EffectiveResponse.of(api.send(effective.apply("json").param("masked", true))), as);
+      return;
+    }
+    try (InputStream body = api.send(effective.apply(as)).body()) {
+      terminal.content(body.readAllBytes());
     }
   }
 
@@ -145,7 +143,9 @@ public record AppCommands(ConnectionOptions connection, Terminal terminal) {
         PropertyForm.named(form)
             .map(known -> known.write(configuration.resolved(), ""))
             .orElseGet(() -> (configuration.body() + "\n").getBytes(StandardCharsets.UTF_8)));
-    terminal.note(SecretMask.NOTE);
+    if (!configuration.secrets().isEmpty()) {
+      terminal.note(SecretMask.NOTE);
+    }
   }
 
   private void noteHalts(JsonNode items, String shownReason) throws IOException {

@@ -48,7 +48,8 @@ record PropertyWrite(
   /** Says if the item lacks the key, which may be misspelt, or has it in another spelling. */
   private Optional<String> noteAboutKey() throws IOException {
     try {
-      String existing = connection.open().json(request("GET")).path("key").asText();
+      ApiRequest lookup = request("GET").param("masked", true);
+      String existing = connection.open().json(lookup).path("key").asText();
       return existing.equals(key)
           ? Optional.empty()
           : Optional.of("%s is the existing key %s.".formatted(key, existing));

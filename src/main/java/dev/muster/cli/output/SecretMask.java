@@ -16,6 +16,10 @@ public final class SecretMask {
   @Option(names = "--show-secrets", description = "Print secrets instead of masking them.")
   boolean showsSecrets;
 
+  public boolean isOn() {
+    return !showsSecrets;
+  }
+
   /** Returns whether the response has a secret that must not be printed. */
   public boolean appliesTo(HttpResponse<?> response) {
     return !showsSecrets && response.headers().firstValue("Muster-Revealed").isPresent();

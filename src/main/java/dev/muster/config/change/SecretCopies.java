@@ -1,6 +1,5 @@
 package dev.muster.config.change;
 
-import dev.muster.config.WriteResult;
 import dev.muster.config.history.Origin;
 import dev.muster.config.item.Configs;
 import dev.muster.config.item.Content;
@@ -48,10 +47,10 @@ public final class SecretCopies {
   public void encrypt(State seen, String namespace, String item, String author) {
     var publication = new Publication(author, "The original became a secret");
     if (Rollouts.find(store.local(), namespace, item) != null) {
-      requireDone(
-          new RolloutWriter(store)
-              .abort(namespace, item, publication, new Precondition.None())
-              .join());
+      new RolloutWriter(store)
+          .abort(namespace, item, publication, new Precondition.None())
+          .join()
+          .orThrow();
     }
     Node node = Configs.find(seen, namespace, item);
     if (node != null) {
@@ -72,18 +71,12 @@ public final class SecretCopies {
               .withReviewStatus(ChangeRule.ReviewStatus.FORCED)
               .unchecked();
       var planner = new Planner(secrets);
-      requireDone(
-          PlanWriter.runOnWorker(
-                  store,
-                  PlanWriter.ATTEMPTS_MAX,
-                  state -> CheckedPlan.forPublication(planner.plan(state, changeSet)).toWrite())
-              .join());
-    }
-  }
-
-  private static void requireDone(WriteResult result) {
-    if (result instanceof WriteResult.Rejected rejected) {
-      throw rejected.toException();
+      PlanWriter.runOnWorker(
+              store,
+              PlanWriter.ATTEMPTS_MAX,
+              state -> CheckedPlan.forPublication(planner.plan(state, changeSet)).toWrite())
+          .join()
+          .orThrow();
     }
   }
 }

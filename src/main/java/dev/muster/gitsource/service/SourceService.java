@@ -33,6 +33,7 @@ import dev.muster.service.ServiceOperation;
 import dev.muster.service.StateWait;
 import dev.muster.service.Versioned;
 import dev.muster.service.Workers;
+import dev.muster.service.WriteOptions;
 import dev.muster.service.config.VisibleApplications;
 import dev.muster.service.watch.BlockingQueries;
 import dev.muster.service.watch.ReadOptions;
@@ -104,13 +105,17 @@ public class SourceService {
    * Stores a source, unless its first sync would do harm. The leader syncs it in the background.
    */
   public Uni<Versioned<GitSource>> put(
-      Call call, String namespace, SourceSettings settings, SourceWriter.CredentialUpdate update) {
-    ServiceOperation operation = connect(call, Action.SOURCE_PUT, namespace);
+      Call call,
+      String namespace,
+      SourceSettings settings,
+      SourceWriter.CredentialUpdate update,
+      WriteOptions options) {
+    ServiceOperation operation = connect(call, Action.SOURCE_PUT, namespace).auditing(options);
     if (createsNamespaces(namespace, settings)) {
       operation.requiring(Verb.ADMIN, Addresses.NAMESPACES);
     }
     return operation.runBlocking(() -> {
-      Set<Harm> allowed = call.options().allowed();
+      Set<Harm> allowed = options.allowedIn(store.local());
       State state = await(store.linearizable());
       Allowance allowance =
           SourceDryRun.needsAdmission(state, namespace, settings, allowed)
@@ -135,10 +140,15 @@ public class SourceService {
 
   /** Returns what the first sync with these settings would do, without storing them. */
   public Uni<Versioned<SourcePreview>> preview(
-      Call call, String namespace, SourceSettings settings, SourceWriter.CredentialUpdate update) {
+      Call call,
+      String namespace,
+      SourceSettings settings,
+      SourceWriter.CredentialUpdate update,
+      WriteOptions options) {
     return connect(call, Action.SOURCE_PREVIEW, namespace)
+        .auditing(options)
         .runBlocking(() -> {
-          Set<Harm> allowed = call.options().allowed();
+          Set<Harm> allowed = options.allowedIn(store.local());
           State state = await(store.linearizable());
           SourcePreview preview =
               inDryRun(
@@ -186,47 +196,51 @@ public class SourceService {
   /**
    * Syncs now. The result is only accepted if the commit waits for a review or a rollout, or if the
    * sync takes too long and goes on in the background. Fails if the commit is not on its way. The
-   * harms that the call allows apply to the changes that wait for them, and to no later commit.
+   * allowed harms apply to the changes that wait for them, and to no later commit.
    *
    * @param reapply whether to apply the commit even if it is not new, which reverts drift
    * @param commit the commit whose push decides the result; null for all of the source
    */
   public Uni<Versioned<GitSource>> sync(
-      Call call, String namespace, boolean reapply, @Nullable String commit) {
+      Call call, String namespace, boolean reapply, @Nullable String commit, WriteOptions options) {
     // A sync only does early what the next poll would. Reapplying overrides every team's decisions.
     ServiceOperation operation =
         reapply
             ? call.perform(Action.SOURCE_SYNC, configs(namespace))
             : call.perform(Action.SOURCE_SYNC).requiringWithin(Verb.PUBLISH, configs(namespace));
-    return operation.runBlocking(() -> {
-      long trigger =
-          call.options().allowed().isEmpty()
-              ? await(sources.trigger(namespace, reapply))
-              : triggerAllowing(call, namespace, reapply, commit);
-      awaitSync(namespace, trigger);
-      Versioned<GitSource> view =
-          readLocal(call, state -> syncResult(call, state, namespace, commit));
-      return view.acceptedIf(!view.get().state().equals(Phase.SYNCED.text()));
-    });
+    return operation
+        .auditing(options)
+        .runBlocking(() -> {
+          Set<Harm> allowed = options.allowedIn(store.local());
+          long trigger =
+              allowed.isEmpty()
+                  ? await(sources.trigger(namespace, reapply))
+                  : triggerAllowing(call, allowed, namespace, reapply, commit);
+          awaitSync(namespace, trigger);
+          Versioned<GitSource> view =
+              readLocal(call, state -> syncResult(call, state, namespace, commit));
+          return view.acceptedIf(!view.get().state().equals(Phase.SYNCED.text()));
+        });
   }
 
   /**
    * A pipeline names a commit that it has just pushed, which a first sync has to find and refuse.
    */
   private long triggerAllowing(
-      Call call, String namespace, boolean reapply, @Nullable String commit) {
+      Call call, Set<Harm> allowed, String namespace, boolean reapply, @Nullable String commit) {
     if (commit != null && !commit.equals(SourceProgress.NEWEST)) {
       syncNow(namespace);
     }
     BiFunction<State, Source, Allowance> allow =
-        (state, source) -> allowance(call, SourceProgress.of(state, source), commit);
+        (state, source) -> allowance(call, allowed, SourceProgress.of(state, source), commit);
     return await(sources.trigger(namespace, reapply, allow));
   }
 
   /**
    * Covers the waiting changes that the caller may publish. Fails if it may publish none of them.
    */
-  private static Allowance allowance(Call call, SourceProgress progress, @Nullable String commit) {
+  private static Allowance allowance(
+      Call call, Set<Harm> allowed, SourceProgress progress, @Nullable String commit) {
     String namespace = progress.source().namespace();
     List<PendingChange> waiting = Allowance.waiting(progress, commit);
     List<PendingChange> own =
@@ -239,7 +253,7 @@ public class SourceService {
     if (own.isEmpty()) {
       waiting.stream().flatMap(SourceService::concerned).forEach(call.publishAuthorizer(namespace));
     }
-    return Allowance.of(call.options().allowed(), own);
+    return Allowance.of(allowed, own);
   }
 
   /** A harm may also be in an earlier change that is published together with this one. */

@@ -12,6 +12,7 @@ import dev.muster.error.MusterException;
 import dev.muster.service.Call;
 import dev.muster.service.Versioned;
 import dev.muster.service.Workers;
+import dev.muster.service.WriteOptions;
 import dev.muster.service.config.BatchPollService;
 import dev.muster.service.config.BatchPollService.Changes;
 import dev.muster.service.config.ConfigService;
@@ -131,7 +132,14 @@ class ConfigOperations {
                     content.length > Workers.INLINE_BYTES_MAX,
                     () -> contentType(call, key, declared, content))
                 .chain(type ->
-                    publisher.publish(call, key, type, Bytes.wrap(content), metadata, condition)))
+                    publisher.publish(
+                        call,
+                        key,
+                        type,
+                        Bytes.wrap(content),
+                        metadata,
+                        condition,
+                        WriteOptions.NONE)))
         .onFailure(NacosErrors.is(ErrorCode.ALREADY_EXISTS))
         .transform(exists ->
             new MusterException(
@@ -146,7 +154,7 @@ class ConfigOperations {
       throw grayRelease("beta");
     }
     return publisher
-        .delete(call, ConfigId.of(request).key(), new Precondition.None())
+        .delete(call, ConfigId.of(request).key(), new Precondition.None(), WriteOptions.NONE)
         .onFailure(NacosErrors.isAbsent(ErrorCode.UNKNOWN_ITEM))
         .recoverWithNull();
   }

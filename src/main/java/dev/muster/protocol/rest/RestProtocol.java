@@ -166,8 +166,7 @@ public class RestProtocol implements HttpProtocol {
     Call call = HttpCalls.find(context);
     if (call != null && call.operation() == null && error.code() != ErrorCode.WRONG_CLUSTER) {
       String query = Query.nullIfMalformed(context.request().query());
-      call.with(options ->
-          options.attributedTo(Query.peek(query, "author", ""), Query.peek(query, "message", "")));
+      call.attributedTo(Query.peek(query, "author", ""), Query.peek(query, "message", ""));
       HttpResultWriter.holdUntil(
           context, call.reject(endpoints.auditAction(context.request()), error));
     }

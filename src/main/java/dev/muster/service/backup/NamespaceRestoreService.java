@@ -20,7 +20,6 @@ import dev.muster.service.ConcurrencyLimit;
 import dev.muster.service.NamespaceChecks;
 import dev.muster.service.Versioned;
 import dev.muster.service.Workers;
-import dev.muster.service.config.WriteResults;
 import dev.muster.service.config.transfer.Transfer;
 import dev.muster.service.config.transfer.TransferOptions;
 import dev.muster.service.config.transfer.TransferService;
@@ -112,7 +111,7 @@ public class NamespaceRestoreService {
           if (missing) {
             Node saved = Objects.requireNonNull(NamespaceNodes.find(backup.state(), namespace));
             boolean appNamedLayers = NamespaceAttributes.hasAppNamedLayers(saved);
-            WriteResults.accepted(namespaces.createUnfilled(namespace, appNamedLayers).join());
+            namespaces.createUnfilled(namespace, appNamedLayers).join().orThrow();
           }
         };
     HarmRule rule = TransferHarms.ofRestore(part.prefix());

@@ -5,6 +5,7 @@ import dev.muster.config.change.Initiator;
 import dev.muster.config.harm.Harm;
 import dev.muster.service.Addresses;
 import dev.muster.service.Call;
+import dev.muster.service.WriteOptions;
 import dev.muster.store.core.State;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -17,9 +18,9 @@ public class CallInitiator implements Initiator {
   private final State state;
   private @Nullable VisibleApplications visible;
 
-  public CallInitiator(Call call, State state, String namespace) {
+  public CallInitiator(Call call, WriteOptions options, State state, String namespace) {
     this.call = call;
-    this.allowed = call.options().allowed();
+    this.allowed = options.allowedIn(state);
     this.namespace = namespace;
     this.state = state;
   }

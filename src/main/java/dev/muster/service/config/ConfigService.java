@@ -11,6 +11,7 @@ import dev.muster.error.MusterException;
 import dev.muster.format.Format;
 import dev.muster.format.FormatException;
 import dev.muster.format.Property;
+import dev.muster.format.Property.ValueKind;
 import dev.muster.format.edit.DocumentChoice;
 import dev.muster.format.edit.SingleProperty;
 import dev.muster.service.Action;
@@ -39,6 +40,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -46,6 +48,8 @@ import org.jspecify.annotations.Nullable;
 /** Reads configuration items. */
 @Singleton
 public class ConfigService {
+  private static final String MASK = "********";
+
   private final BlockingQueries queries;
   private final Views views;
   private final SecretAccess secrets;
@@ -321,9 +325,18 @@ public class ConfigService {
         .run(() -> queries.poll(call, options, WatchPoint.node(key.path()), query));
   }
 
-  /** Returns a property of the published content. */
+  /**
+   * Returns a property of the published content.
+   *
+   * @param masks whether to leave out a secret's value, so that the read reveals only the key
+   */
   public Uni<Versioned<ItemProperty>> property(
-      Call call, ItemKey key, String name, DocumentChoice document, ReadOptions options) {
+      Call call,
+      ItemKey key,
+      String name,
+      DocumentChoice document,
+      boolean masks,
+      ReadOptions options) {
     return read(
         call,
         key,
@@ -333,13 +346,25 @@ public class ConfigService {
           if (item == null) {
             throw key.notFound().at(state.revision());
           }
-          Property found =
+          Content stored = Content.of(item);
+          Optional<Property> match =
               findProperty(
                   state,
                   key.name(),
-                  secrets.decryptIfSecret(call, state, key, Content.of(item)),
+                  secrets.decryptIfSecret(call, state, key, stored),
                   name,
                   document);
+          if (masks && stored.isEncrypted()) {
+            call.markSecretsMasked();
+            match =
+                match.map(at -> new Property(at.key(), MASK, ValueKind.STRING, at.line(), 0, null));
+          }
+          Property found =
+              match.orElseThrow(() ->
+                  new MusterException(
+                          ErrorCode.UNKNOWN_PROPERTY,
+                          "Item '" + key.name() + "' has no property '" + name + "'.")
+                      .at(state.revision()));
           long version = item.stat().modifiedRevision();
           String kind = found.kind().name().toLowerCase(Locale.ROOT).replace('_', '-');
           return Versioned.at(
@@ -357,7 +382,7 @@ public class ConfigService {
         });
   }
 
-  private static Property findProperty(
+  private static Optional<Property> findProperty(
       State state, String item, Content content, String name, DocumentChoice document) {
     Format format = content.format(item);
     if (!format.isStructured()) {
@@ -370,12 +395,7 @@ public class ConfigService {
     try {
       return document
           .forKey(content.documents(item), name)
-          .flatMap(found -> SingleProperty.get(found, name))
-          .orElseThrow(() ->
-              new MusterException(
-                      ErrorCode.UNKNOWN_PROPERTY,
-                      "Item '" + item + "' has no property '" + name + "'.")
-                  .at(state.revision()));
+          .flatMap(found -> SingleProperty.get(found, name));
     } catch (FormatException e) {
       throw new MusterException(ErrorCode.UNSUPPORTED_FORMAT, String.valueOf(e.getMessage()))
           .with("problems", e.problems())

@@ -24,6 +24,6 @@ public record ItemKey(String namespace, String name) {
   }
 
   public MusterException notFound() {
-    return WriteResults.error(Rejected.unknownItem(namespace, name));
+    return Rejected.unknownItem(namespace, name).toException();
   }
 }

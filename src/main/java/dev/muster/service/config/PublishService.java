@@ -12,6 +12,7 @@ import dev.muster.service.Action;
 import dev.muster.service.Call;
 import dev.muster.service.Deleted;
 import dev.muster.service.Versioned;
+import dev.muster.service.WriteOptions;
 import dev.muster.store.core.Bytes;
 import dev.muster.store.replicated.ReplicatedStore;
 import dev.muster.store.replicated.write.Precondition;
@@ -42,11 +43,13 @@ public class PublishService {
       String type,
       Bytes data,
       MetadataChange metadata,
-      Precondition precondition) {
+      Precondition precondition,
+      WriteOptions options) {
     return write(
         call,
         Action.CONFIG_PUT,
         key,
+        options,
         false,
         writer -> {
           if (call.protocol().equals(Protocols.REST)
@@ -59,18 +62,24 @@ public class PublishService {
                   key.name(),
                   Content.of(type, key.name(), data),
                   metadata,
-                  call.publication(),
+                  call.publication(options),
                   precondition);
         });
   }
 
   /** Applies a JSON merge patch. */
   public Uni<Versioned<ItemWritten>> patch(
-      Call call, ItemKey key, byte[] patch, DocumentChoice document, Precondition precondition) {
+      Call call,
+      ItemKey key,
+      byte[] patch,
+      DocumentChoice document,
+      Precondition precondition,
+      WriteOptions options) {
     return write(
         call,
         Action.CONFIG_PUT,
         key,
+        options,
         true,
         writer ->
             revealing(call, key, writer)
@@ -79,7 +88,7 @@ public class PublishService {
                     key.name(),
                     patch,
                     document,
-                    call.publication(),
+                    call.publication(options),
                     precondition));
   }
 
@@ -89,11 +98,13 @@ public class PublishService {
       String name,
       String value,
       DocumentChoice document,
-      Precondition precondition) {
+      Precondition precondition,
+      WriteOptions options) {
     return write(
         call,
         Action.PROPERTY_PUT,
         key,
+        options,
         false,
         writer ->
             revealing(call, key, writer)
@@ -103,38 +114,54 @@ public class PublishService {
                     name,
                     value,
                     document,
-                    call.publication(),
+                    call.publication(options),
                     precondition));
   }
 
   public Uni<Versioned<ItemWritten>> removeProperty(
-      Call call, ItemKey key, String name, DocumentChoice document, Precondition precondition) {
+      Call call,
+      ItemKey key,
+      String name,
+      DocumentChoice document,
+      Precondition precondition,
+      WriteOptions options) {
     return write(
         call,
         Action.PROPERTY_DELETE,
         key,
+        options,
         false,
         writer ->
             revealing(call, key, writer)
                 .removeProperty(
-                    key.namespace(), key.name(), name, document, call.publication(), precondition));
+                    key.namespace(),
+                    key.name(),
+                    name,
+                    document,
+                    call.publication(options),
+                    precondition));
   }
 
   public Uni<Versioned<ItemWritten>> setMetadata(
-      Call call, ItemKey key, MetadataChange metadata, Precondition precondition) {
+      Call call,
+      ItemKey key,
+      MetadataChange metadata,
+      Precondition precondition,
+      WriteOptions options) {
     return write(
         call,
         Action.METADATA_PUT,
         key,
+        options,
         false,
         writer ->
             writer.setMetadata(
-                key.namespace(), key.name(), metadata, call.publication(), precondition));
+                key.namespace(), key.name(), metadata, call.publication(options), precondition));
   }
 
   /** Publishes an earlier release as a new one. */
   public Uni<Versioned<ItemWritten>> rollBack(
-      Call call, ItemKey key, long release, Precondition precondition) {
+      Call call, ItemKey key, long release, Precondition precondition, WriteOptions options) {
     // The release may be stored under one of the item's former names.
     Predicate<String> mayReveal =
         item -> SecretAccess.tryReveal(call, new ItemKey(key.namespace(), item));
@@ -142,20 +169,24 @@ public class PublishService {
         call,
         Action.CONFIG_RESTORE,
         key,
+        options,
         false,
         writer ->
             writer
                 .with(changeSet -> changeSet.withReveal(mayReveal))
-                .rollback(key.namespace(), key.name(), release, call.publication(), precondition));
+                .rollback(
+                    key.namespace(), key.name(), release, call.publication(options), precondition));
   }
 
-  public Uni<Versioned<Deleted>> delete(Call call, ItemKey key, Precondition precondition) {
-    WriteReport report = report(call, key);
+  public Uni<Versioned<Deleted>> delete(
+      Call call, ItemKey key, Precondition precondition, WriteOptions options) {
+    WriteReport report = report(call, key, options);
     return call.perform(Action.CONFIG_DELETE, key.address())
+        .auditing(options)
         .submit(
             () ->
-                writer(call, report)
-                    .delete(key.namespace(), key.name(), call.publication(), precondition),
+                writer(call, options, report)
+                    .delete(key.namespace(), key.name(), call.publication(options), precondition),
             result -> report.deleted(key, result));
   }
 
@@ -163,31 +194,31 @@ public class PublishService {
       Call call,
       Action action,
       ItemKey key,
+      WriteOptions options,
       boolean isPatch,
       Function<DirectChanges, CompletionStage<WriteResult>> write) {
-    WriteReport report = report(call, key);
+    WriteReport report = report(call, key, options);
     return call.perform(action, key.address())
+        .auditing(options)
         .submit(
-            () -> write.apply(writer(call, report)),
+            () -> write.apply(writer(call, options, report)),
             result -> report.written(key, result, isPatch));
   }
 
-  private WriteReport report(Call call, ItemKey key) {
-    return new WriteReport(call, store.local(), key.namespace(), warnings);
+  private WriteReport report(Call call, ItemKey key, WriteOptions options) {
+    return new WriteReport(call, options, store.local(), key.namespace(), warnings);
   }
 
   /** Returns a writer with the call's fences. Other products' clients cannot allow a harm. */
-  private DirectChanges writer(Call call, WriteReport report) {
+  private DirectChanges writer(Call call, WriteOptions options, WriteReport report) {
     boolean isChecked = call.protocol().equals(Protocols.REST);
     DirectChanges writer =
         call.fenced(items, items::withStore)
             .with(changeSet -> isChecked ? changeSet.withInitiator(report) : changeSet.unchecked());
-    if (call.options().endsRollouts()) {
+    if (options.endsRollouts()) {
       writer = writer.with(changeSet -> changeSet.withEndsRollouts(true));
     }
-    return call.options().skipsCanary()
-        ? writer
-        : writer.withPolicy(RequiredCanary::checkDirectWrite);
+    return options.skipsCanary() ? writer : writer.withPolicy(RequiredCanary::checkDirectWrite);
   }
 
   private static DirectChanges revealing(Call call, ItemKey key, DirectChanges writer) {

@@ -13,7 +13,7 @@ public final class ReviewIdentity {
   public static String of(Call call) {
     Identity identity = call.caller().identity();
     return identity == Identity.ANYONE
-        ? UNVERIFIED_PREFIX + call.options().author()
+        ? UNVERIFIED_PREFIX + call.declaredAuthor()
         : identity.name();
   }
 }

@@ -13,6 +13,7 @@ import dev.muster.error.SuggestedCommand;
 import dev.muster.service.Call;
 import dev.muster.service.Deleted;
 import dev.muster.service.Versioned;
+import dev.muster.service.WriteOptions;
 import dev.muster.store.core.State;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -23,12 +24,15 @@ import org.jspecify.annotations.Nullable;
  */
 public final class WriteReport extends CallInitiator {
   private final Call call;
+  private final WriteOptions options;
   private final PublishWarnings finder;
   private volatile List<String> warnings = List.of();
 
-  public WriteReport(Call call, State state, String namespace, PublishWarnings finder) {
-    super(call, state, namespace);
+  public WriteReport(
+      Call call, WriteOptions options, State state, String namespace, PublishWarnings finder) {
+    super(call, options, state, namespace);
     this.call = call;
+    this.options = options;
     this.finder = finder;
   }
 
@@ -36,7 +40,7 @@ public final class WriteReport extends CallInitiator {
   public void beforeWrite(CheckedPlan checked) {
     Plan plan = checked.plan();
     // The audit event of a request's publication also names what its author has allowed.
-    call.allowing(plan.changeSet().publication().allowed());
+    call.audit(WriteOptions.allowing(plan.changeSet().publication().allowed()));
     warnings =
         concat(
             SecretWarnings.of(plan),
@@ -65,7 +69,7 @@ public final class WriteReport extends CallInitiator {
     String namespace = plan.namespace();
     boolean isOversight =
         DefaultRollout.of(plan.state(), namespace) != null
-            && !call.options().skipsCanary()
+            && !options.skipsCanary()
             && !ChangeRule.enforcesCanary(plan.state(), namespace)
             && plan.changeSet().request() == 0
             && !plan.isRollback()

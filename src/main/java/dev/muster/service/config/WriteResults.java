@@ -12,7 +12,7 @@ public final class WriteResults {
   private WriteResults() {}
 
   public static WriteResult.Written written(WriteResult result) {
-    return (WriteResult.Written) accepted(result);
+    return (WriteResult.Written) result.orThrow();
   }
 
   /** Returns a value with the revision, version and effect of the write that produced it. */
@@ -28,23 +28,11 @@ public final class WriteResults {
   }
 
   public static Versioned<Deleted> deleted(WriteResult result, String name) {
-    return Deleted.at(((WriteResult.Deleted) accepted(result)).revision(), name);
-  }
-
-  /** Returns the result, or throws it if it is a rejection. */
-  public static WriteResult accepted(WriteResult result) {
-    if (result instanceof Rejected rejection) {
-      throw error(rejection);
-    }
-    return result;
-  }
-
-  public static MusterException error(Rejected rejection) {
-    return new MusterException(rejection.code(), rejection.detail()).with(rejection.members());
+    return Deleted.at(((WriteResult.Deleted) result.orThrow()).revision(), name);
   }
 
   /** Returns the error for one item of several. */
   public static MusterException error(Rejected rejection, String item) {
-    return error(rejection.forItem(item)).with("item", item);
+    return rejection.forItem(item).toException().with("item", item);
   }
 }

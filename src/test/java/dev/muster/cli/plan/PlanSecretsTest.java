@@ -18,6 +18,7 @@ import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.stream.Stream;
 import org.eclipse.microprofile.config.inject.ConfigProperty;
@@ -101,6 +102,25 @@ class PlanSecretsTest extends CliFixture {
 
     ok("config", "delete", "application.yaml");
     assertEquals("", ok("app", "config", "web").err());
+  }
+
+  @Test
+  void onlyACommandThatPrintsASecretIsAuditedAsAReveal() throws IOException {
+    ok("config", "put", "web.yaml", file("secret", "db-password: hunter2"), "--secret");
+    assertContains("existing key", ok("config", "set", "web.yaml", "dbPassword", "hunter3").err());
+    assertContains("a new key", ok("config", "set", "web.yaml", "user", "ann").err());
+    assertMasked(ok("app", "config", "web"));
+    assertEquals(Collections.nCopies(3, "secret.inspect"), readsOfSecrets());
+
+    ok("app", "config", "web", "--show-secrets");
+    assertEquals(1, Collections.frequency(readsOfSecrets(), "secret.reveal"));
+  }
+
+  private List<String> readsOfSecrets() throws IOException {
+    JsonNode records = ok("audit", "--subject", "namespaces/" + namespace, "--json").json();
+    return records.findValuesAsText("action").stream()
+        .filter(action -> action.startsWith("secret."))
+        .toList();
   }
 
   @Test

@@ -181,10 +181,7 @@ public final class Submission {
       Blocker.throwFirst(missingCanary);
       return submit(check(), true, planned -> planRequest(planned.plan(), alongside))
           .thenApply(result -> {
-            if (result instanceof Rejected rejected) {
-              throw rejected.toException();
-            }
-            var stored = (WriteResult.RequestUpdated) result;
+            var stored = (WriteResult.RequestUpdated) result.orThrow();
             return new Outcome(stored.revision(), stored.number(), Map.of(), null);
           });
     }

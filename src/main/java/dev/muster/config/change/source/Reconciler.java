@@ -177,7 +177,7 @@ public final class Reconciler {
     var attempt = PlanWriter.submit(fenced(List.of()), state, write).join();
     // After a conflict the rollout has moved on, which the next step sees.
     if (attempt instanceof Attempt.Done<WriteResult> done) {
-      requireDone(done.result());
+      done.result().orThrow();
       backlog = next;
     }
   }
@@ -229,8 +229,7 @@ public final class Reconciler {
     if (number != 0 && rule.approvals() == 0) {
       Rejected.throwIfPresent(freeze);
       var actor = new ChangeRequests.Actor(source.editor(), any -> {});
-      requireDone(
-          new ChangeRequests(store, secrets).publish(namespace, number, actor, null).join());
+      new ChangeRequests(store, secrets).publish(namespace, number, actor, null).join().orThrow();
     }
   }
 
@@ -351,12 +350,6 @@ public final class Reconciler {
         store,
         Stream.concat(requests, Stream.of(ChangeRecord.noneAdded(state, namespace)))
             .toArray(Guard[]::new));
-  }
-
-  private static void requireDone(WriteResult result) {
-    if (result instanceof Rejected rejected) {
-      throw rejected.toException();
-    }
   }
 
   private static <T> List<T> concat(List<T> first, List<T> second) {

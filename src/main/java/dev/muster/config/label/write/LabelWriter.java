@@ -1,6 +1,5 @@
 package dev.muster.config.label.write;
 
-import dev.muster.config.WriteResult;
 import dev.muster.config.history.Releases;
 import dev.muster.config.label.SharedLabel;
 import dev.muster.config.namespace.Namespaces;
@@ -53,10 +52,7 @@ public final class LabelWriter {
     Node existing = NamespaceNodes.find(state, name);
     if (existing == null) {
       budget(state).requireRoom(LabelBudget.LABEL_BYTES, LabelBudget.LABEL_BYTES);
-      if (new Namespaces(store).put(name, description, new Precondition.Absent()).join()
-          instanceof WriteResult.Rejected rejected) {
-        throw rejected.toException();
-      }
+      new Namespaces(store).put(name, description, new Precondition.Absent()).join().orThrow();
     } else if (!Namespaces.description(existing).equals(description)
         || state.tree().find(NamespaceNodes.source(name)) != null
         || hasChildren(state, NamespaceNodes.configs(name))

@@ -1,7 +1,7 @@
 package dev.muster.protocol.rest.binding;
 
 import dev.muster.config.harm.Harm;
-import dev.muster.service.Call;
+import dev.muster.service.WriteOptions;
 import java.util.Set;
 import org.eclipse.microprofile.openapi.annotations.parameters.Parameter;
 import org.jboss.resteasy.reactive.RestQuery;
@@ -19,8 +19,7 @@ public record AllowParam(
     return allow == null ? Set.of() : Harm.parse(allow);
   }
 
-  /** Returns the call, which now allows these harms. */
-  public Call applyTo(Call call) {
-    return call.allowing(harms());
+  public WriteOptions options() {
+    return WriteOptions.allowing(harms());
   }
 }

@@ -13,7 +13,6 @@ public record Attribution(
         @Nullable String message) {
   public Call call() {
     return CurrentRequest.call()
-        .with(options ->
-            options.attributedTo(author == null ? "" : author, message == null ? "" : message));
+        .attributedTo(author == null ? "" : author, message == null ? "" : message);
   }
 }

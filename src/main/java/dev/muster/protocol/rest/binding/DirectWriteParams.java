@@ -18,12 +18,14 @@ public record DirectWriteParams(
         @Schema(enumeration = "none")
         @Nullable String steps) {
 
-  /** A write without a bake time, such as a kill switch, must not wait for a canary either. */
   public Call call() {
-    Call call = publication.call();
-    if (steps != null) {
-      return call.with(WriteOptions::endingRollouts);
-    }
-    return publication.bake() == null ? call : call.with(WriteOptions::withoutCanary);
+    return publication.call();
+  }
+
+  /** A write without a bake time, such as a kill switch, must not wait for a canary either. */
+  public WriteOptions options() {
+    boolean skipsBake = publication.bake() != null;
+    return new WriteOptions(
+        skipsBake, skipsBake || steps != null, steps != null, publication.allow().harms());
   }
 }

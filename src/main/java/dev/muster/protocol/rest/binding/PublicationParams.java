@@ -20,7 +20,10 @@ public record PublicationParams(
         @Nullable String bake) {
 
   public Call call() {
-    Call call = allow.applyTo(attribution.call());
-    return bake == null ? call : call.with(WriteOptions::withoutBake);
+    return attribution.call();
+  }
+
+  public WriteOptions options() {
+    return new WriteOptions(bake != null, false, false, allow.harms());
   }
 }

@@ -28,6 +28,7 @@ import dev.muster.service.Action;
 import dev.muster.service.Call;
 import dev.muster.service.Deleted;
 import dev.muster.service.Versioned;
+import dev.muster.service.WriteOptions;
 import dev.muster.service.config.ConfigService;
 import dev.muster.service.config.ConfigStreamService;
 import dev.muster.service.config.ConfigView;
@@ -207,12 +208,13 @@ public class ConfigItemResource {
       @BeanParam MetadataParams metadata,
       @BeanParam DirectWriteParams publication) {
     Call call = publication.call();
+    WriteOptions options = publication.options();
     ItemKey key = path.key();
     MetadataChange change = metadata.change();
     Precondition precondition = precondition();
     return ItemChanges.wholeFile(call, key, charset, joinedLines)
-        .flatMap(
-            body -> publisher.publish(call, key, body.type(), body.data(), change, precondition));
+        .flatMap(body ->
+            publisher.publish(call, key, body.type(), body.data(), change, precondition, options));
   }
 
   @PATCH
@@ -233,12 +235,13 @@ public class ConfigItemResource {
       @BeanParam DocumentParam document,
       @BeanParam DirectWriteParams publication) {
     Call call = publication.call();
+    WriteOptions options = publication.options();
     ItemKey key = path.key();
     Precondition precondition = precondition();
     DocumentChoice choice = document.forWrite(precondition);
     MediaTypes.require(ConfigHttp.contentType(), "Accept-Patch", MERGE_PATCH);
     return Bodies.bytes(context(), Limits.NODE_DATA_BYTES_MAX)
-        .flatMap(body -> publisher.patch(call, key, body, choice, precondition));
+        .flatMap(body -> publisher.patch(call, key, body, choice, precondition, options));
   }
 
   @DELETE
@@ -247,6 +250,6 @@ public class ConfigItemResource {
   @Accepts({ApiHeader.IF_MATCH, ApiHeader.FENCE})
   public Uni<Versioned<Deleted>> delete(
       @BeanParam ItemPath path, @BeanParam DirectWriteParams publication) {
-    return publisher.delete(publication.call(), path.key(), precondition());
+    return publisher.delete(publication.call(), path.key(), precondition(), publication.options());
   }
 }

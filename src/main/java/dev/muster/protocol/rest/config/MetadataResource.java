@@ -82,6 +82,7 @@ public class MetadataResource {
   @Accepts({ApiHeader.IF_MATCH, ApiHeader.FENCE})
   public Uni<Versioned<ItemWritten>> put(
       @BeanParam ItemPath path, @BeanParam DirectWriteParams publication, MetadataBody body) {
-    return publisher.setMetadata(publication.call(), path.key(), body.metadata(), precondition());
+    return publisher.setMetadata(
+        publication.call(), path.key(), body.metadata(), precondition(), publication.options());
   }
 }

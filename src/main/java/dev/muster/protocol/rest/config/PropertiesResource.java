@@ -21,6 +21,7 @@ import dev.muster.protocol.rest.openapi.Statuses;
 import dev.muster.service.Action;
 import dev.muster.service.Call;
 import dev.muster.service.Versioned;
+import dev.muster.service.WriteOptions;
 import dev.muster.service.config.ConfigService;
 import dev.muster.service.config.ItemKey;
 import dev.muster.service.config.ItemWritten;
@@ -82,9 +83,12 @@ public class PropertiesResource {
       @BeanParam ItemPath path,
       @BeanParam KeyParam property,
       @BeanParam DocumentParam document,
+      @Parameter(description = "`true` masks a secret's value, and is audited as `secret.inspect`")
+          @RestQuery
+          boolean masked,
       @BeanParam ReadParams read) {
     return configs.property(
-        call(), path.key(), property.name(), document.forRead(), read.options());
+        call(), path.key(), property.name(), document.forRead(), masked, read.options());
   }
 
   @PUT
@@ -106,6 +110,7 @@ public class PropertiesResource {
       @BeanParam DocumentParam document,
       @BeanParam DirectWriteParams publication) {
     Call call = publication.call();
+    WriteOptions options = publication.options();
     ItemKey key = path.key();
     String name = property.name();
     Precondition precondition = precondition();
@@ -113,8 +118,9 @@ public class PropertiesResource {
     String type = MediaTypes.ofContent(ConfigHttp.contentType());
     MediaTypes.requireUnlessDefault(MediaTypes.withoutParameters(type), "text/plain");
     return Bodies.bytes(context(), ConfigLimits.PROPERTY_VALUE_BYTES_MAX)
-        .flatMap(
-            body -> publisher.setProperty(call, key, name, text(type, body), choice, precondition));
+        .flatMap(body ->
+            publisher.setProperty(
+                call, key, name, text(type, body), choice, precondition, options));
   }
 
   @DELETE
@@ -135,7 +141,8 @@ public class PropertiesResource {
         path.key(),
         property.name(),
         document.forWrite(precondition()),
-        precondition());
+        precondition(),
+        publication.options());
   }
 
   private static String text(String type, byte[] body) {

@@ -266,7 +266,7 @@ final class EffectiveQuery<T> implements StateQuery<T> {
             SecretAccess.tryReveal(call, new ItemKey(query.client().namespace(), item));
           }
           if (read.isMasked()) {
-            call.unmarkSecrets();
+            call.markSecretsMasked();
           }
           if (isTracked) {
             node.tracker.delivered(call, query.client(), view.reading);

@@ -9,7 +9,7 @@ import java.util.function.Supplier;
  * @param asApplication whether the application's own loader and items replace the query's
  * @param withCanaries whether an identified caller gets its canaries
  * @param encoding is asked for after the state has been read, and may throw
- * @param isMasked whether the encoding has no secret values, so that no reveal is audited
+ * @param isMasked whether the encoding has masks in place of the secret values
  */
 public record EffectiveRead(
     AppQuery query,

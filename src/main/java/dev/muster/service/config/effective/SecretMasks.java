@@ -21,7 +21,7 @@ import java.util.stream.Stream;
 final class SecretMasks {
   private static final int DIGEST_CHARS = 16;
 
-  /** Never leaves this process, so that nobody can test a guess against a mask. */
+  /** Never leaves this process, so a guess can be tested only through an audited read. */
   private final String salt = UUID.randomUUID().toString();
 
   Configuration apply(Configuration whole) {

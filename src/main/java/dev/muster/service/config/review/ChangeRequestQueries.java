@@ -24,6 +24,7 @@ import dev.muster.service.Errors;
 import dev.muster.service.NamespaceChecks;
 import dev.muster.service.Versioned;
 import dev.muster.service.Visibility;
+import dev.muster.service.WriteOptions;
 import dev.muster.service.config.CallInitiator;
 import dev.muster.service.config.impact.Impact;
 import dev.muster.service.config.transfer.PlanEffects;
@@ -199,7 +200,7 @@ public class ChangeRequestQueries {
     Plan plan =
         request.resolution() == null
             ? requests
-                .withInitiator(new CallInitiator(call, state, namespace))
+                .withInitiator(new CallInitiator(call, WriteOptions.NONE, state, namespace))
                 .plan(state, namespace, request)
             : null;
     Map<String, Rejected> problems = new HashMap<>();

@@ -25,7 +25,6 @@ import dev.muster.service.config.CallInitiator;
 import dev.muster.service.config.PublishWarnings;
 import dev.muster.service.config.ReviewIdentity;
 import dev.muster.service.config.WriteReport;
-import dev.muster.service.config.WriteResults;
 import dev.muster.service.config.transfer.ChangeOptions;
 import dev.muster.service.config.transfer.ChangeService;
 import dev.muster.service.config.transfer.Transfer;
@@ -88,17 +87,18 @@ public class ChangeRequestService {
   }
 
   public Uni<Versioned<RequestWritten>> create(
-      Call call, String namespace, List<Proposal> changes) {
+      Call call, String namespace, List<Proposal> changes, WriteOptions options) {
     Action action = Action.CHANGE_REQUEST_CREATE;
     return call.perform(action, Addresses.configs(NamespaceChecks.requireName(namespace)))
+        .auditing(options)
         .submit(
             () ->
-                requestsOf(call, namespace)
+                requestsOf(call, options, namespace)
                     .create(
                         namespace,
                         authorize(call, namespace, changes),
                         ReviewIdentity.of(call),
-                        call.publication()),
+                        call.publication(options)),
             writeResult -> {
               Versioned<RequestWritten> result = written(namespace, writeResult, null);
               call.recordAuditDetails(
@@ -109,39 +109,41 @@ public class ChangeRequestService {
 
   /** Returns the plan of {@link #create}, which discloses the current contents of the items. */
   public Uni<Versioned<Transfer>> preview(
-      Call call, String namespace, List<Proposal> changes, boolean diff) {
-    var options = new ChangeOptions(true, diff, ChangePipeline.ReviewMode.ALWAYS, null);
+      Call call, String namespace, List<Proposal> changes, boolean diff, WriteOptions options) {
+    var dryRun = new ChangeOptions(true, diff, ChangePipeline.ReviewMode.ALWAYS, null);
     Function<State, Uni<Versioned<Transfer>>> work =
         state -> {
           changes.forEach(each -> call.require(Verb.READ, Addresses.item(namespace, each.item())));
           Submission submission =
-              requestsOf(call, namespace)
+              requestsOf(call, options, namespace)
                   .preview(
                       state,
                       namespace,
                       authorize(call, namespace, changes),
                       ReviewIdentity.of(call),
-                      call.publication());
-          return previews.submit(call, submission, Transfer.Source.of(""), options);
+                      call.publication(options));
+          return previews.submit(call, submission, Transfer.Source.of(""), dryRun);
         };
     return call.perform(Action.BROWSE, Addresses.configs(NamespaceChecks.requireName(namespace)))
         .run(() -> previews.withLatest(namespace, work));
   }
 
   /** Replaces the changes and resets the approvals. */
-  public Uni<Versioned<RequestWritten>> replace(Call call, RequestRef ref, List<Proposal> changes) {
+  public Uni<Versioned<RequestWritten>> replace(
+      Call call, RequestRef ref, List<Proposal> changes, WriteOptions options) {
     return write(
         call,
         Action.CHANGE_REQUEST_PUT,
         ref,
+        options,
         () ->
-            requestsOf(call, ref.namespace)
+            requestsOf(call, options, ref.namespace)
                 .revise(
                     ref.namespace,
                     ref.number,
                     authorize(call, ref.namespace, changes),
                     publisher(call, ref),
-                    call.publication()));
+                    call.publication(options)));
   }
 
   public Uni<Versioned<RequestWritten>> withdraw(Call call, RequestRef ref) {
@@ -149,32 +151,37 @@ public class ChangeRequestService {
         call,
         Action.CHANGE_REQUEST_DELETE,
         ref,
+        WriteOptions.NONE,
         () ->
-            requestsOf(call, ref.namespace)
+            requestsOf(call, WriteOptions.NONE, ref.namespace)
                 .withdraw(ref.namespace, ref.number, publisher(call, ref)));
   }
 
-  public Uni<Versioned<RequestWritten>> rebase(Call call, RequestRef ref) {
+  public Uni<Versioned<RequestWritten>> rebase(Call call, RequestRef ref, WriteOptions options) {
     return write(
         call,
         Action.CHANGE_REQUEST_REBASE,
         ref,
+        options,
         () ->
-            requestsOf(call, ref.namespace)
+            requestsOf(call, options, ref.namespace)
                 .rebase(ref.namespace, ref.number, publisher(call, ref)));
   }
 
   /** Records a review with the call's message. */
   public Uni<Versioned<RequestWritten>> review(Call call, RequestRef ref, Review review) {
-    return write(call, review.action, ref, () -> submitReview(call, ref, review));
+    return write(
+        call, review.action, ref, WriteOptions.NONE, () -> submitReview(call, ref, review));
   }
 
   /** Publishes all items atomically. A namespace administrator can force this during a freeze. */
-  public Uni<Versioned<RequestWritten>> publish(Call call, RequestRef ref, boolean force) {
+  public Uni<Versioned<RequestWritten>> publish(
+      Call call, RequestRef ref, boolean force, WriteOptions options) {
     Action action = force ? Action.CHANGE_REQUEST_FORCE_PUBLISH : Action.CHANGE_REQUEST_PUBLISH;
-    var report = new WriteReport(call, store.local(), ref.namespace, warnings);
+    var report = new WriteReport(call, options, store.local(), ref.namespace, warnings);
     Address address = force ? Addresses.namespace(ref.namespace) : Addresses.configs(ref.namespace);
     return call.perform(action, address)
+        .auditing(options)
         .submit(
             () -> {
               AuditedOperation override =
@@ -187,17 +194,19 @@ public class ChangeRequestService {
             writeResult -> written(ref.namespace, writeResult, report.warnings()));
   }
 
-  private ChangeRequests requestsOf(Call call, String namespace) {
+  private ChangeRequests requestsOf(Call call, WriteOptions options, String namespace) {
     return requests
         .withStore(call.store())
-        .withInitiator(new CallInitiator(call, store.local(), namespace));
+        .withInitiator(new CallInitiator(call, options, store.local(), namespace));
   }
 
-  public Uni<Versioned<RequestWritten>> schedule(Call call, RequestRef ref, Instant at) {
+  public Uni<Versioned<RequestWritten>> schedule(
+      Call call, RequestRef ref, Instant at, WriteOptions options) {
     return write(
         call,
         Action.CHANGE_REQUEST_SCHEDULE,
         ref,
+        options,
         () -> {
           Instant now = Instant.ofEpochMilli(requests.clock().millis());
           if (!at.isAfter(now) || !at.isBefore(now.plus(SCHEDULE_AHEAD_MAX))) {
@@ -206,7 +215,7 @@ public class ChangeRequestService {
           }
           call.recordAuditDetails(
               Action.CHANGE_REQUEST_SCHEDULE, subject(ref), Map.of("at", at.toString()));
-          return requestsOf(call, ref.namespace)
+          return requestsOf(call, options, ref.namespace)
               .schedule(ref.namespace, ref.number, at.toEpochMilli(), publisher(call, ref));
         });
   }
@@ -242,14 +251,19 @@ public class ChangeRequestService {
   }
 
   private static Uni<Versioned<RequestWritten>> write(
-      Call call, Action action, RequestRef ref, Supplier<CompletionStage<WriteResult>> write) {
+      Call call,
+      Action action,
+      RequestRef ref,
+      WriteOptions options,
+      Supplier<CompletionStage<WriteResult>> write) {
     return call.perform(action, Addresses.configs(ref.namespace))
+        .auditing(options)
         .submit(write, writeResult -> written(ref.namespace, writeResult, null));
   }
 
   private static Versioned<RequestWritten> written(
       String namespace, WriteResult writeResult, @Nullable List<String> warnings) {
-    var request = (WriteResult.RequestUpdated) WriteResults.accepted(writeResult);
+    var request = (WriteResult.RequestUpdated) writeResult.orThrow();
     return Versioned.at(
         request.revision(),
         new RequestWritten(namespace, request.number(), request.revision(), warnings));
@@ -275,7 +289,7 @@ public class ChangeRequestService {
             }
           }
           if (ref.version != 0 && ref.version != request.version()) {
-            throw WriteResults.error(request.versionConflict(ref.version));
+            throw request.versionConflict(ref.version).toException();
           }
         });
   }
@@ -286,7 +300,7 @@ public class ChangeRequestService {
     if (namesPlan
         && changes.stream()
             .noneMatch(change -> change.plan() != null && change.plan().hasSteps())) {
-      call.with(WriteOptions::withoutCanary);
+      call.audit(WriteOptions.NONE.withoutCanary());
       return changes.stream()
           .map(change -> authorize(call, namespace, change).endingRollout())
           .toList();

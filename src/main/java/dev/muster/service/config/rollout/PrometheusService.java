@@ -56,7 +56,7 @@ public class PrometheusService {
                 state -> {
                   MetricServer server = MetricServer.find(state, namespace);
                   if (server == null) {
-                    throw WriteResults.error(MetricServerWriter.notSet(namespace));
+                    throw MetricServerWriter.notSet(namespace).toException();
                   }
                   return new PrometheusConnection(
                       server.url(),

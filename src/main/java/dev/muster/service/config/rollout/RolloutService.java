@@ -25,6 +25,7 @@ import dev.muster.service.Payload;
 import dev.muster.service.RequestLimits;
 import dev.muster.service.Versioned;
 import dev.muster.service.Visibility;
+import dev.muster.service.WriteOptions;
 import dev.muster.service.config.ItemKey;
 import dev.muster.service.config.ItemWritten;
 import dev.muster.service.config.PublishWarnings;
@@ -186,7 +187,7 @@ public class RolloutService {
           NamespaceChecks.requireExists(state, key.namespace());
           Rollout rollout = Rollouts.find(state, key.namespace(), key.name());
           if (rollout == null) {
-            return Observation.absent(() -> WriteResults.error(Rollouts.notFound(key.name())));
+            return Observation.absent(() -> Rollouts.notFound(key.name()).toException());
           }
           long version = rollout.node().stat().modifiedRevision();
           return Observation.of(version, () -> detail(call, state, key, rollout, client))
@@ -203,14 +204,16 @@ public class RolloutService {
       Content content,
       RolloutSpec spec,
       long base,
-      Precondition precondition) {
+      Precondition precondition,
+      WriteOptions options) {
     return write(
         call,
         Action.ROLLOUT_PUT,
         key,
+        options,
         spec.count() != null,
         (writer, watchers) -> {
-          Publication publication = call.publication();
+          Publication publication = call.publication(options);
           RolloutPlan fallback = DefaultRollout.of(store.local(), key.namespace());
           if (fallback == null && !spec.hasTargets()) {
             throw noTargets();
@@ -231,6 +234,7 @@ public class RolloutService {
         call,
         Action.ROLLOUT_CHANGE,
         key,
+        WriteOptions.NONE,
         spec.count() != null,
         (writer, watchers) ->
             writer.updatePlan(
@@ -240,17 +244,19 @@ public class RolloutService {
                 precondition));
   }
 
-  public Uni<Versioned<ItemWritten>> promote(Call call, ItemKey key, Precondition precondition) {
+  public Uni<Versioned<ItemWritten>> promote(
+      Call call, ItemKey key, Precondition precondition, WriteOptions options) {
     return write(
         call,
         Action.ROLLOUT_PROMOTE,
         key,
+        options,
         false,
         (writer, _) ->
             writer.promote(
                 key.namespace(),
                 key.name(),
-                call.publication(),
+                call.publication(options),
                 precondition,
                 CanaryProgress.trialCheck(new RegisteredInstances())));
   }
@@ -275,6 +281,7 @@ public class RolloutService {
       Call call,
       Action action,
       ItemKey key,
+      WriteOptions options,
       boolean needsWatchers,
       BiFunction<RolloutWriter, List<String>, CompletionStage<WriteResult>> write) {
     Uni<List<String>> watchers =
@@ -284,12 +291,13 @@ public class RolloutService {
                     () -> listeners.listeners(key.path(), RequestLimits.PAGE_ITEMS_MAX))
                 .map(RolloutService::shuffledNames)
             : Uni.createFrom().item(List.of());
-    var report = new WriteReport(call, store.local(), key.namespace(), warnings);
+    var report = new WriteReport(call, options, store.local(), key.namespace(), warnings);
     Function<List<String>, Uni<? extends WriteResult>> run =
         names ->
             Uni.createFrom()
                 .completionStage(() -> write.apply(writer(call, key).withInitiator(report), names));
     return call.perform(action, key.address())
+        .auditing(options)
         .run(() -> watchers.flatMap(run).map(result -> report.written(key, result, false)));
   }
 

@@ -132,7 +132,7 @@ public class SchemaService {
     NamespaceChecks.requireExists(state, target.namespace());
     var schema = Schemas.find(state, target.namespace(), target.name());
     if (schema == null) {
-      return Observation.absent(() -> WriteResults.error(Schemas.notFound(target.name())));
+      return Observation.absent(() -> Schemas.notFound(target.name()).toException());
     }
     return Observation.of(
         schema.node().stat().modifiedRevision(),

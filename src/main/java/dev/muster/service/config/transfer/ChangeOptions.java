@@ -1,11 +1,10 @@
 package dev.muster.service.config.transfer;
 
 import dev.muster.config.change.request.ChangePipeline.ReviewMode;
-import dev.muster.config.harm.Harm;
 import dev.muster.config.rollout.DefaultRollout;
 import dev.muster.config.rollout.RolloutPlan;
+import dev.muster.service.WriteOptions;
 import dev.muster.store.core.State;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -14,9 +13,6 @@ import org.jspecify.annotations.Nullable;
  * @param diff whether the result includes content diffs
  * @param canary the rollout for changed contents; null to publish to all clients at once
  * @param allowsDefault whether the namespace's default rollout applies if there is no canary
- * @param skipsCanary whether the caller has declined the canary, even a required one
- * @param skipsBake whether the change declines the bake time
- * @param allowed the harms that the change may do
  * @param seenRevision the revision of the dry run that the caller has approved, or null
  */
 public record ChangeOptions(
@@ -25,13 +21,11 @@ public record ChangeOptions(
     ReviewMode review,
     @Nullable RolloutPlan canary,
     boolean allowsDefault,
-    boolean skipsCanary,
-    boolean skipsBake,
-    Set<Harm> allowed,
+    WriteOptions write,
     @Nullable Long seenRevision) {
   public ChangeOptions(
       boolean dryRun, boolean diff, ReviewMode review, @Nullable RolloutPlan canary) {
-    this(dryRun, diff, review, canary, false, false, false, Set.of(), null);
+    this(dryRun, diff, review, canary, false, WriteOptions.NONE, null);
   }
 
   /**
@@ -39,13 +33,11 @@ public record ChangeOptions(
    */
   public ChangeOptions withDefaultRollout(State state, String namespace) {
     var plan = allowsDefault && canary == null ? DefaultRollout.of(state, namespace) : canary;
-    return new ChangeOptions(
-        dryRun, diff, review, plan, allowsDefault, skipsCanary, skipsBake, allowed, seenRevision);
+    return new ChangeOptions(dryRun, diff, review, plan, allowsDefault, write, seenRevision);
   }
 
   public ChangeOptions withSeenRevision(long revision) {
-    return new ChangeOptions(
-        dryRun, diff, review, canary, allowsDefault, skipsCanary, skipsBake, allowed, revision);
+    return new ChangeOptions(dryRun, diff, review, canary, allowsDefault, write, revision);
   }
 
   /** Returns whether only the default rollout keeps these changes from being published at once. */

@@ -35,7 +35,6 @@ import io.smallrye.mutiny.infrastructure.Infrastructure;
 import jakarta.inject.Singleton;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.function.Function;
 
 /**
@@ -98,16 +97,16 @@ public class ChangeService {
       String message,
       HarmRule rule,
       ChangeOptions options) {
+    WriteOptions write = options.write();
+    call.audit(write);
     Publication publication =
-        call.allowing(options.allowed())
-            .publication()
-            .withDefaultsFrom(new Publication("", message, options.skipsBake(), Set.of()));
+        call.publication(write).withDefaultsFrom(new Publication("", message));
     ChangeSet changeSet =
         new ChangeSet(namespace, changes, publication)
             .withOrigin(origin)
-            .withInitiator(new CallInitiator(call, state, namespace))
+            .withInitiator(new CallInitiator(call, write, state, namespace))
             .withRule(rule)
-            .withEndsRollouts(options.skipsCanary())
+            .withEndsRollouts(write.endsRollouts())
             .withReveal(item -> SecretAccess.tryReveal(call, new ItemKey(namespace, item)));
     var route =
         new ChangePipeline.Route(
@@ -118,11 +117,7 @@ public class ChangeService {
             0);
     Submission submission =
         call.fenced(pipeline, pipeline::withStore).prepare(state, changeSet, route);
-    if (options.skipsCanary()) {
-      call.with(WriteOptions::withoutCanary);
-      return submission;
-    }
-    return submission.enforcingCanary();
+    return write.skipsCanary() ? submission : submission.enforcingCanary();
   }
 
   /**

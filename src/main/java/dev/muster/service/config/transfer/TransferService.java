@@ -176,7 +176,7 @@ public class TransferService {
     Bundle bundle = options.keepInvalid() ? InvalidFiles.keep(state, namespace, source) : source;
     List<ItemChange> items =
         new ArrayList<>(BundleChanges.of(state, namespace, prefix, bundle, options.mode()));
-    if (options.mode() == BundleChanges.Mode.MIRROR && options.change().skipsCanary()) {
+    if (options.mode() == BundleChanges.Mode.MIRROR && options.change().write().skipsCanary()) {
       items.addAll(BundleChanges.ofCanaries(state, namespace, prefix, bundle));
     }
     Submission submission =

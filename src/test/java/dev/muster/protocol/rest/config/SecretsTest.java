@@ -157,6 +157,8 @@ class SecretsTest {
           .body("properties.find { it.key == 'url' }.raw", equalTo("x-${b}"));
     }
     as(admin).get(reveals).then().body("records", hasSize(0));
+    // Either read could have compared the secret's mask with that of a guess.
+    as(admin).get(reveals.replace("reveal", "inspect")).then().body("records", hasSize(2));
 
     String url = "properties.find { it.key == 'url' }.value";
     String mask = as(app).get(effective + true).path(url);

@@ -142,7 +142,7 @@ public class EffectiveResource {
           boolean canaries,
       @Parameter(
               description =
-                  "`true` masks the secret values, so that no reveal is audited. Requires `as=json`")
+                  "`true` masks the secret values, and is audited as `secret.inspect`. Requires `as=json`")
           @RestQuery
           boolean masked,
       @BeanParam PollParams poll) {

@@ -90,7 +90,7 @@ public class HistoryResource {
           "rollback", "is required. Send the release number to roll back to");
     }
     return publisher.rollBack(
-        allow.applyTo(attribution.call()), path.key(), rollback, precondition());
+        attribution.call(), path.key(), rollback, precondition(), allow.options());
   }
 
   @DELETE

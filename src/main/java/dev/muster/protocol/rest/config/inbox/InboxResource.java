@@ -36,8 +36,6 @@ public class InboxResource {
       @Parameter(description = "The caller's name, on a node without authentication") @RestQuery
           @Nullable String author,
       @BeanParam ReadParams read) {
-    return inbox.get(
-        call().with(options -> options.attributedTo(requireNonNullElse(author, ""), "")),
-        read.options());
+    return inbox.get(call().attributedTo(requireNonNullElse(author, ""), ""), read.options());
   }
 }

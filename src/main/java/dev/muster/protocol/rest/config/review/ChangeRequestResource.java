@@ -20,6 +20,7 @@ import dev.muster.service.Action;
 import dev.muster.service.Call;
 import dev.muster.service.RequestLimits;
 import dev.muster.service.Versioned;
+import dev.muster.service.WriteOptions;
 import dev.muster.service.config.review.ChangeProgress;
 import dev.muster.service.config.review.ChangeProgressQueries;
 import dev.muster.service.config.review.ChangeRequestQueries;
@@ -123,10 +124,10 @@ public class ChangeRequestResource {
       @MaxBytes(RequestLimits.REQUEST_BODY_BYTES_MAX) ChangeRequestBody body) {
     return dryRun
         ? requests
-            .preview(publication.call(), namespace, body.toChanges(), diff)
+            .preview(publication.call(), namespace, body.toChanges(), diff, publication.options())
             .flatMap(HttpResult::json)
         : requests
-            .create(publication.call(), namespace, body.toChanges())
+            .create(publication.call(), namespace, body.toChanges(), publication.options())
             .flatMap(HttpResult::json);
   }
 
@@ -169,7 +170,8 @@ public class ChangeRequestResource {
       @BeanParam RequestParams request,
       @BeanParam PublicationParams publication,
       @MaxBytes(RequestLimits.REQUEST_BODY_BYTES_MAX) ChangeRequestBody body) {
-    return requests.replace(publication.call(), request.ref(), body.toChanges());
+    return requests.replace(
+        publication.call(), request.ref(), body.toChanges(), publication.options());
   }
 
   @POST
@@ -208,7 +210,8 @@ public class ChangeRequestResource {
           boolean force,
       @BeanParam AllowParam allow,
       @BeanParam Attribution attribution) {
-    Call call = allow.applyTo(attribution.call());
+    Call call = attribution.call();
+    WriteOptions options = allow.options();
     RequestRef ref = request.ref();
     if (action == null) {
       throw MusterException.invalidParameter(
@@ -220,9 +223,9 @@ public class ChangeRequestResource {
     return switch (action) {
       case "publish" ->
           at == null
-              ? requests.publish(call, ref, force)
-              : requests.schedule(call, ref, parseTime(at));
-      case "rebase" -> requests.rebase(call, ref);
+              ? requests.publish(call, ref, force, options)
+              : requests.schedule(call, ref, parseTime(at), options);
+      case "rebase" -> requests.rebase(call, ref, options);
       default -> requests.review(call, ref, Review.valueOf(action.toUpperCase(Locale.ROOT)));
     };
   }

@@ -24,6 +24,7 @@ import dev.muster.service.Action;
 import dev.muster.service.Call;
 import dev.muster.service.Deleted;
 import dev.muster.service.Versioned;
+import dev.muster.service.WriteOptions;
 import dev.muster.service.config.ItemKey;
 import dev.muster.service.config.ItemWritten;
 import dev.muster.service.config.JoinedLines;
@@ -107,12 +108,13 @@ public class RolloutResource {
       @BeanParam RolloutParams params,
       @BeanParam AllowParam allow,
       @BeanParam Attribution attribution) {
-    Call call = allow.applyTo(attribution.call());
+    Call call = attribution.call();
+    WriteOptions options = allow.options();
     ItemKey key = path.key();
     RolloutSpec spec = params.toSpec();
     Precondition precondition = precondition();
     return ItemChanges.wholeFile(call, key, charset, joinedLines)
-        .flatMap(content -> rollouts.put(call, key, content, spec, base, precondition));
+        .flatMap(content -> rollouts.put(call, key, content, spec, base, precondition, options));
   }
 
   @POST
@@ -138,7 +140,7 @@ public class RolloutResource {
           "promote", "publishes to all clients and cannot be combined with targeting parameters");
     }
     return promote
-        ? rollouts.promote(allow.applyTo(attribution.call()), path.key(), precondition())
+        ? rollouts.promote(attribution.call(), path.key(), precondition(), allow.options())
         : rollouts.update(attribution.call(), path.key(), spec, precondition());
   }
 

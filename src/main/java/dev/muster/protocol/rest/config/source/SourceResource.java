@@ -64,7 +64,7 @@ public class SourceResource {
   @Statuses(201)
   public Uni<Versioned<GitSource>> put(
       @RestPath String namespace, @BeanParam AllowParam allow, SourceBody body) {
-    return sources.put(allow.applyTo(call()), namespace, body.toSettings(), body.toCredentials());
+    return sources.put(call(), namespace, body.toSettings(), body.toCredentials(), allow.options());
   }
 
   @POST
@@ -78,7 +78,7 @@ public class SourceResource {
   public Uni<Versioned<SourcePreview>> preview(
       @RestPath String namespace, @BeanParam AllowParam allow, SourceBody body) {
     return sources.preview(
-        allow.applyTo(call()), namespace, body.toSettings(), body.toCredentials());
+        call(), namespace, body.toSettings(), body.toCredentials(), allow.options());
   }
 
   @DELETE
@@ -108,7 +108,7 @@ public class SourceResource {
           boolean reapply,
       @Parameter(description = COMMIT) @RestQuery @Nullable String commit,
       @BeanParam AllowParam allow) {
-    return sources.sync(allow.applyTo(call()), namespace, reapply, commit);
+    return sources.sync(call(), namespace, reapply, commit, allow.options());
   }
 
   @POST

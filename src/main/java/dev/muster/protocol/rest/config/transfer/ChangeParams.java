@@ -10,6 +10,7 @@ import dev.muster.format.selector.Selector;
 import dev.muster.protocol.rest.binding.AllowParam;
 import dev.muster.protocol.rest.config.rollout.CheckParams;
 import dev.muster.protocol.rest.config.rollout.RolloutParams;
+import dev.muster.service.WriteOptions;
 import dev.muster.service.config.rollout.RolloutSpec;
 import dev.muster.service.config.rollout.plan.PlannedRollout;
 import dev.muster.service.config.transfer.ChangeOptions;
@@ -64,15 +65,14 @@ public record ChangeParams(
         review == null ? ReviewMode.NEVER : ReviewMode.valueOf(review.toUpperCase(Locale.ROOT));
     RolloutPlan canary = canary();
     boolean allowsDefault = steps == null && !"never".equals(review);
+    boolean hasNoSteps = PlannedRollout.NO_STEPS.equals(steps);
     return new ChangeOptions(
         dryRun,
         diff,
         mode,
         canary,
         allowsDefault,
-        PlannedRollout.NO_STEPS.equals(steps),
-        checks.toUpdate().onlySkipsBake(),
-        allow.harms(),
+        new WriteOptions(checks.toUpdate().onlySkipsBake(), hasNoSteps, hasNoSteps, allow.harms()),
         null);
   }
 
