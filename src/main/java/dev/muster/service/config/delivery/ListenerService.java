@@ -1,5 +1,7 @@
 package dev.muster.service.config.delivery;
 
+import static dev.muster.concurrent.Blocking.await;
+
 import dev.muster.access.permission.Address;
 import dev.muster.access.permission.Verb;
 import dev.muster.config.ParseExecutor;
@@ -231,14 +233,11 @@ public class ListenerService {
   public Uni<Versioned<ListenerList>> listeners(Call call, ItemKey key, int limit) {
     Path path = key.path();
     return call.perform(Action.READ, key.address())
-        .submit(
-            () -> {
-              NamespaceChecks.requireExists(store.local(), key.namespace());
-              return cluster
-                  .listeners(path, limit)
-                  .thenCompose(found -> ParseExecutor.run(true, () -> describe(call, key, found)));
-            },
-            list -> list);
+        .runBlocking(() -> {
+          NamespaceChecks.requireExists(store.local(), key.namespace());
+          var found = await(cluster.listeners(path, limit));
+          return await(ParseExecutor.run(true, () -> describe(call, key, found)));
+        });
   }
 
   /** Joins processes, so call it on a worker. */
@@ -284,19 +283,17 @@ public class ListenerService {
                     ? Addresses.itemPrefix(namespace, target.name())
                     : Addresses.item(namespace, target.name()));
     return call.list(folder)
-        .submit(
-            () -> {
-              NamespaceChecks.requireExists(store.local(), namespace);
-              var request =
-                  new PageRequest(folder(namespace), prefix, after(cursor), cursor.limit());
-              var counts =
+        .runBlocking(() -> {
+          NamespaceChecks.requireExists(store.local(), namespace);
+          var request = new PageRequest(folder(namespace), prefix, after(cursor), cursor.limit());
+          ListenerCounts page =
+              await(
                   visibility.isFiltered()
                       ? cluster.listenerCounts(request, visible)
-                      : cluster.listenerCounts(request);
-              return counts.thenCompose(page ->
-                  ParseExecutor.run(true, () -> describe(namespace, page, cursor, visibility)));
-            },
-            page -> page);
+                      : cluster.listenerCounts(request));
+          return await(
+              ParseExecutor.run(true, () -> describe(namespace, page, cursor, visibility)));
+        });
   }
 
   /** Joins processes, so call it on a worker. */
@@ -346,13 +343,10 @@ public class ListenerService {
     Visibility visibility = isScoped ? call.visibility(Address.ALL) : Visibility.ALL;
     var filter = new ClientFilter(search, behind, limit, new WatchScope(visibility.granted()));
     return (isScoped ? call.list(Addresses.NAMESPACES) : call.perform(Action.READ, CLIENTS))
-        .submit(
-            () ->
-                cluster
-                    .clients(filter)
-                    .thenCompose(
-                        found -> ParseExecutor.run(true, () -> describe(found, visibility))),
-            list -> list);
+        .runBlocking(() -> {
+          var found = await(cluster.clients(filter));
+          return await(ParseExecutor.run(true, () -> describe(found, visibility)));
+        });
   }
 
   /** Joins processes, so call it on a worker. */
