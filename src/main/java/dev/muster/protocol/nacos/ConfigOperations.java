@@ -12,13 +12,13 @@ import dev.muster.error.MusterException;
 import dev.muster.service.Call;
 import dev.muster.service.Versioned;
 import dev.muster.service.Workers;
-import dev.muster.service.WriteOptions;
 import dev.muster.service.config.BatchPollService;
 import dev.muster.service.config.BatchPollService.Changes;
 import dev.muster.service.config.ConfigService;
 import dev.muster.service.config.ConfigView;
 import dev.muster.service.config.ContentHashService;
 import dev.muster.service.config.ContentHashService.ContentHash;
+import dev.muster.service.config.DirectWrite;
 import dev.muster.service.config.ItemKey;
 import dev.muster.service.config.PublishService;
 import dev.muster.service.config.Tracking;
@@ -134,12 +134,10 @@ class ConfigOperations {
                 .chain(type ->
                     publisher.publish(
                         call,
-                        key,
+                        new DirectWrite(key, condition),
                         type,
                         Bytes.wrap(content),
-                        metadata,
-                        condition,
-                        WriteOptions.NONE)))
+                        metadata)))
         .onFailure(NacosErrors.is(ErrorCode.ALREADY_EXISTS))
         .transform(exists ->
             new MusterException(
@@ -154,7 +152,7 @@ class ConfigOperations {
       throw grayRelease("beta");
     }
     return publisher
-        .delete(call, ConfigId.of(request).key(), new Precondition.None(), WriteOptions.NONE)
+        .delete(call, new DirectWrite(ConfigId.of(request).key(), new Precondition.None()))
         .onFailure(NacosErrors.isAbsent(ErrorCode.UNKNOWN_ITEM))
         .recoverWithNull();
   }

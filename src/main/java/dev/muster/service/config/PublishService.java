@@ -7,6 +7,7 @@ import dev.muster.config.item.Configs;
 import dev.muster.config.item.Content;
 import dev.muster.config.item.MetadataChange;
 import dev.muster.config.item.NewItemNames;
+import dev.muster.config.item.Publication;
 import dev.muster.format.edit.DocumentChoice;
 import dev.muster.service.Action;
 import dev.muster.service.Call;
@@ -20,7 +21,7 @@ import dev.muster.subscription.Protocols;
 import io.smallrye.mutiny.Uni;
 import jakarta.inject.Singleton;
 import java.util.concurrent.CompletionStage;
-import java.util.function.Function;
+import java.util.function.BiFunction;
 import java.util.function.Predicate;
 
 /** Writes single configuration items. A write through the REST API is checked for harm first. */
@@ -38,175 +39,117 @@ public class PublishService {
 
   /** Creates or replaces an item. For {@link Content#TYPE_DEFAULT}, the name decides the type. */
   public Uni<Versioned<ItemWritten>> publish(
-      Call call,
-      ItemKey key,
-      String type,
-      Bytes data,
-      MetadataChange metadata,
-      Precondition precondition,
-      WriteOptions options) {
-    return write(
-        call,
-        Action.CONFIG_PUT,
-        key,
-        options,
-        false,
-        writer -> {
+      Call call, DirectWrite write, String type, Bytes data, MetadataChange metadata) {
+    Edit edit =
+        (writer, namespace, item, publication, expected) -> {
           if (call.protocol().equals(Protocols.REST)
-              && Configs.find(store.local(), key.namespace(), key.name()) == null) {
-            NewItemNames.checkNew(key.name());
+              && Configs.find(store.local(), namespace, item) == null) {
+            NewItemNames.checkNew(item);
           }
-          return revealing(call, key, writer)
-              .put(
-                  key.namespace(),
-                  key.name(),
-                  Content.of(type, key.name(), data),
-                  metadata,
-                  call.publication(options),
-                  precondition);
-        });
+          return revealing(call, write, writer)
+              .put(namespace, item, Content.of(type, item, data), metadata, publication, expected);
+        };
+    return submit(call, Action.CONFIG_PUT, write, false, edit);
   }
 
   /** Applies a JSON merge patch. */
   public Uni<Versioned<ItemWritten>> patch(
-      Call call,
-      ItemKey key,
-      byte[] patch,
-      DocumentChoice document,
-      Precondition precondition,
-      WriteOptions options) {
-    return write(
-        call,
-        Action.CONFIG_PUT,
-        key,
-        options,
-        true,
-        writer ->
-            revealing(call, key, writer)
-                .patch(
-                    key.namespace(),
-                    key.name(),
-                    patch,
-                    document,
-                    call.publication(options),
-                    precondition));
+      Call call, DirectWrite write, byte[] patch, DocumentChoice document) {
+    Edit edit =
+        (writer, namespace, item, publication, expected) ->
+            revealing(call, write, writer)
+                .patch(namespace, item, patch, document, publication, expected);
+    return submit(call, Action.CONFIG_PUT, write, true, edit);
   }
 
   public Uni<Versioned<ItemWritten>> setProperty(
-      Call call,
-      ItemKey key,
-      String name,
-      String value,
-      DocumentChoice document,
-      Precondition precondition,
-      WriteOptions options) {
-    return write(
-        call,
-        Action.PROPERTY_PUT,
-        key,
-        options,
-        false,
-        writer ->
-            revealing(call, key, writer)
-                .setProperty(
-                    key.namespace(),
-                    key.name(),
-                    name,
-                    value,
-                    document,
-                    call.publication(options),
-                    precondition));
+      Call call, DirectWrite write, String name, String value, DocumentChoice document) {
+    Edit edit =
+        (writer, namespace, item, publication, expected) ->
+            revealing(call, write, writer)
+                .setProperty(namespace, item, name, value, document, publication, expected);
+    return submit(call, Action.PROPERTY_PUT, write, false, edit);
   }
 
   public Uni<Versioned<ItemWritten>> removeProperty(
-      Call call,
-      ItemKey key,
-      String name,
-      DocumentChoice document,
-      Precondition precondition,
-      WriteOptions options) {
-    return write(
-        call,
-        Action.PROPERTY_DELETE,
-        key,
-        options,
-        false,
-        writer ->
-            revealing(call, key, writer)
-                .removeProperty(
-                    key.namespace(),
-                    key.name(),
-                    name,
-                    document,
-                    call.publication(options),
-                    precondition));
+      Call call, DirectWrite write, String name, DocumentChoice document) {
+    Edit edit =
+        (writer, namespace, item, publication, expected) ->
+            revealing(call, write, writer)
+                .removeProperty(namespace, item, name, document, publication, expected);
+    return submit(call, Action.PROPERTY_DELETE, write, false, edit);
   }
 
   public Uni<Versioned<ItemWritten>> setMetadata(
-      Call call,
-      ItemKey key,
-      MetadataChange metadata,
-      Precondition precondition,
-      WriteOptions options) {
-    return write(
-        call,
-        Action.METADATA_PUT,
-        key,
-        options,
-        false,
-        writer ->
-            writer.setMetadata(
-                key.namespace(), key.name(), metadata, call.publication(options), precondition));
+      Call call, DirectWrite write, MetadataChange metadata) {
+    Edit edit =
+        (writer, namespace, item, publication, expected) ->
+            writer.setMetadata(namespace, item, metadata, publication, expected);
+    return submit(call, Action.METADATA_PUT, write, false, edit);
   }
 
   /** Publishes an earlier release as a new one. */
-  public Uni<Versioned<ItemWritten>> rollBack(
-      Call call, ItemKey key, long release, Precondition precondition, WriteOptions options) {
+  public Uni<Versioned<ItemWritten>> rollBack(Call call, DirectWrite write, long release) {
     // The release may be stored under one of the item's former names.
     Predicate<String> mayReveal =
-        item -> SecretAccess.tryReveal(call, new ItemKey(key.namespace(), item));
-    return write(
-        call,
-        Action.CONFIG_RESTORE,
-        key,
-        options,
-        false,
-        writer ->
+        item -> SecretAccess.tryReveal(call, new ItemKey(write.key().namespace(), item));
+    Edit edit =
+        (writer, namespace, item, publication, expected) ->
             writer
                 .with(changeSet -> changeSet.withReveal(mayReveal))
-                .rollback(
-                    key.namespace(), key.name(), release, call.publication(options), precondition));
+                .rollback(namespace, item, release, publication, expected);
+    return submit(call, Action.CONFIG_RESTORE, write, false, edit);
   }
 
-  public Uni<Versioned<Deleted>> delete(
-      Call call, ItemKey key, Precondition precondition, WriteOptions options) {
-    WriteReport report = report(call, key, options);
-    return call.perform(Action.CONFIG_DELETE, key.address())
-        .auditing(options)
-        .submit(
-            () ->
-                writer(call, options, report)
-                    .delete(key.namespace(), key.name(), call.publication(options), precondition),
-            result -> report.deleted(key, result));
+  public Uni<Versioned<Deleted>> delete(Call call, DirectWrite write) {
+    return submit(
+        call,
+        Action.CONFIG_DELETE,
+        write,
+        DirectChanges::delete,
+        (report, result) -> report.deleted(write.key(), result));
   }
 
-  private Uni<Versioned<ItemWritten>> write(
+  /** One of the writes of {@link DirectChanges}, with the arguments that all of them have. */
+  private interface Edit {
+    CompletionStage<WriteResult> apply(
+        DirectChanges writer,
+        String namespace,
+        String item,
+        Publication publication,
+        Precondition expected);
+  }
+
+  private Uni<Versioned<ItemWritten>> submit(
+      Call call, Action action, DirectWrite write, boolean isPatch, Edit edit) {
+    return submit(
+        call,
+        action,
+        write,
+        edit,
+        (report, result) -> report.written(write.key(), result, isPatch));
+  }
+
+  private <T> Uni<Versioned<T>> submit(
       Call call,
       Action action,
-      ItemKey key,
-      WriteOptions options,
-      boolean isPatch,
-      Function<DirectChanges, CompletionStage<WriteResult>> write) {
-    WriteReport report = report(call, key, options);
+      DirectWrite write,
+      Edit edit,
+      BiFunction<WriteReport, WriteResult, Versioned<T>> respond) {
+    ItemKey key = write.key();
+    WriteOptions options = write.options();
+    var report = new WriteReport(call, options, store.local(), key.namespace(), warnings);
     return call.perform(action, key.address())
         .auditing(options)
         .submit(
-            () -> write.apply(writer(call, options, report)),
-            result -> report.written(key, result, isPatch));
-  }
-
-  private WriteReport report(Call call, ItemKey key, WriteOptions options) {
-    return new WriteReport(call, options, store.local(), key.namespace(), warnings);
+            () ->
+                edit.apply(
+                    writer(call, options, report),
+                    key.namespace(),
+                    key.name(),
+                    call.publication(options),
+                    write.precondition()),
+            result -> respond.apply(report, result));
   }
 
   /** Returns a writer with the call's fences. Other products' clients cannot allow a harm. */
@@ -221,7 +164,7 @@ public class PublishService {
     return options.skipsCanary() ? writer : writer.withPolicy(RequiredCanary::checkDirectWrite);
   }
 
-  private static DirectChanges revealing(Call call, ItemKey key, DirectChanges writer) {
-    return SecretAccess.tryReveal(call, key) ? writer.withRevealPermission() : writer;
+  private static DirectChanges revealing(Call call, DirectWrite write, DirectChanges writer) {
+    return SecretAccess.tryReveal(call, write.key()) ? writer.withRevealPermission() : writer;
   }
 }

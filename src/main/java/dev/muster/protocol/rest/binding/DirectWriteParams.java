@@ -2,6 +2,8 @@ package dev.muster.protocol.rest.binding;
 
 import dev.muster.service.Call;
 import dev.muster.service.WriteOptions;
+import dev.muster.service.config.DirectWrite;
+import dev.muster.service.config.ItemKey;
 import jakarta.ws.rs.BeanParam;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.eclipse.microprofile.openapi.annotations.parameters.Parameter;
@@ -23,9 +25,11 @@ public record DirectWriteParams(
   }
 
   /** A write without a bake time, such as a kill switch, must not wait for a canary either. */
-  public WriteOptions options() {
+  public DirectWrite of(ItemKey key) {
     boolean skipsBake = publication.bake() != null;
-    return new WriteOptions(
-        skipsBake, skipsBake || steps != null, steps != null, publication.allow().harms());
+    var options =
+        new WriteOptions(
+            skipsBake, skipsBake || steps != null, steps != null, publication.allow().harms());
+    return new DirectWrite(key, CurrentRequest.precondition(), options);
   }
 }

@@ -2,7 +2,6 @@ package dev.muster.protocol.rest.config;
 
 import static dev.muster.protocol.rest.binding.CurrentRequest.call;
 import static dev.muster.protocol.rest.binding.CurrentRequest.context;
-import static dev.muster.protocol.rest.binding.CurrentRequest.precondition;
 
 import dev.muster.config.item.MetadataChange;
 import dev.muster.error.ErrorCode;
@@ -28,18 +27,16 @@ import dev.muster.service.Action;
 import dev.muster.service.Call;
 import dev.muster.service.Deleted;
 import dev.muster.service.Versioned;
-import dev.muster.service.WriteOptions;
 import dev.muster.service.config.ConfigService;
 import dev.muster.service.config.ConfigStreamService;
 import dev.muster.service.config.ConfigView;
-import dev.muster.service.config.ItemKey;
+import dev.muster.service.config.DirectWrite;
 import dev.muster.service.config.ItemWritten;
 import dev.muster.service.config.JoinedLines;
 import dev.muster.service.config.PublishService;
 import dev.muster.service.config.history.HistoryService;
 import dev.muster.service.watch.ReadOptions;
 import dev.muster.store.core.Limits;
-import dev.muster.store.replicated.write.Precondition;
 import io.smallrye.mutiny.Uni;
 import jakarta.validation.constraints.Max;
 import jakarta.validation.constraints.Min;
@@ -208,13 +205,10 @@ public class ConfigItemResource {
       @BeanParam MetadataParams metadata,
       @BeanParam DirectWriteParams publication) {
     Call call = publication.call();
-    WriteOptions options = publication.options();
-    ItemKey key = path.key();
+    DirectWrite write = publication.of(path.key());
     MetadataChange change = metadata.change();
-    Precondition precondition = precondition();
-    return ItemChanges.wholeFile(call, key, charset, joinedLines)
-        .flatMap(body ->
-            publisher.publish(call, key, body.type(), body.data(), change, precondition, options));
+    return ItemChanges.wholeFile(call, write.key(), charset, joinedLines)
+        .flatMap(body -> publisher.publish(call, write, body.type(), body.data(), change));
   }
 
   @PATCH
@@ -235,13 +229,11 @@ public class ConfigItemResource {
       @BeanParam DocumentParam document,
       @BeanParam DirectWriteParams publication) {
     Call call = publication.call();
-    WriteOptions options = publication.options();
-    ItemKey key = path.key();
-    Precondition precondition = precondition();
-    DocumentChoice choice = document.forWrite(precondition);
+    DirectWrite write = publication.of(path.key());
+    DocumentChoice choice = document.forWrite(write.precondition());
     MediaTypes.require(ConfigHttp.contentType(), "Accept-Patch", MERGE_PATCH);
     return Bodies.bytes(context(), Limits.NODE_DATA_BYTES_MAX)
-        .flatMap(body -> publisher.patch(call, key, body, choice, precondition, options));
+        .flatMap(body -> publisher.patch(call, write, body, choice));
   }
 
   @DELETE
@@ -250,6 +242,6 @@ public class ConfigItemResource {
   @Accepts({ApiHeader.IF_MATCH, ApiHeader.FENCE})
   public Uni<Versioned<Deleted>> delete(
       @BeanParam ItemPath path, @BeanParam DirectWriteParams publication) {
-    return publisher.delete(publication.call(), path.key(), precondition(), publication.options());
+    return publisher.delete(publication.call(), publication.of(path.key()));
   }
 }

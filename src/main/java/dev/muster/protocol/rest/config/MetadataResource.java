@@ -1,7 +1,6 @@
 package dev.muster.protocol.rest.config;
 
 import static dev.muster.protocol.rest.binding.CurrentRequest.call;
-import static dev.muster.protocol.rest.binding.CurrentRequest.precondition;
 
 import dev.muster.config.ConfigLimits;
 import dev.muster.config.item.MetadataChange;
@@ -82,7 +81,6 @@ public class MetadataResource {
   @Accepts({ApiHeader.IF_MATCH, ApiHeader.FENCE})
   public Uni<Versioned<ItemWritten>> put(
       @BeanParam ItemPath path, @BeanParam DirectWriteParams publication, MetadataBody body) {
-    return publisher.setMetadata(
-        publication.call(), path.key(), body.metadata(), precondition(), publication.options());
+    return publisher.setMetadata(publication.call(), publication.of(path.key()), body.metadata());
   }
 }

@@ -2,7 +2,6 @@ package dev.muster.protocol.rest.config;
 
 import static dev.muster.protocol.rest.binding.CurrentRequest.call;
 import static dev.muster.protocol.rest.binding.CurrentRequest.context;
-import static dev.muster.protocol.rest.binding.CurrentRequest.precondition;
 
 import dev.muster.config.ConfigLimits;
 import dev.muster.error.ErrorCode;
@@ -21,12 +20,10 @@ import dev.muster.protocol.rest.openapi.Statuses;
 import dev.muster.service.Action;
 import dev.muster.service.Call;
 import dev.muster.service.Versioned;
-import dev.muster.service.WriteOptions;
 import dev.muster.service.config.ConfigService;
-import dev.muster.service.config.ItemKey;
+import dev.muster.service.config.DirectWrite;
 import dev.muster.service.config.ItemWritten;
 import dev.muster.service.config.PublishService;
-import dev.muster.store.replicated.write.Precondition;
 import io.smallrye.mutiny.Uni;
 import jakarta.ws.rs.BeanParam;
 import jakarta.ws.rs.DELETE;
@@ -110,17 +107,13 @@ public class PropertiesResource {
       @BeanParam DocumentParam document,
       @BeanParam DirectWriteParams publication) {
     Call call = publication.call();
-    WriteOptions options = publication.options();
-    ItemKey key = path.key();
+    DirectWrite write = publication.of(path.key());
     String name = property.name();
-    Precondition precondition = precondition();
-    DocumentChoice choice = document.forWrite(precondition);
+    DocumentChoice choice = document.forWrite(write.precondition());
     String type = MediaTypes.ofContent(ConfigHttp.contentType());
     MediaTypes.requireUnlessDefault(MediaTypes.withoutParameters(type), "text/plain");
     return Bodies.bytes(context(), ConfigLimits.PROPERTY_VALUE_BYTES_MAX)
-        .flatMap(body ->
-            publisher.setProperty(
-                call, key, name, text(type, body), choice, precondition, options));
+        .flatMap(body -> publisher.setProperty(call, write, name, text(type, body), choice));
   }
 
   @DELETE
@@ -136,13 +129,9 @@ public class PropertiesResource {
       @BeanParam KeyParam property,
       @BeanParam DocumentParam document,
       @BeanParam DirectWriteParams publication) {
+    DirectWrite write = publication.of(path.key());
     return publisher.removeProperty(
-        publication.call(),
-        path.key(),
-        property.name(),
-        document.forWrite(precondition()),
-        precondition(),
-        publication.options());
+        publication.call(), write, property.name(), document.forWrite(write.precondition()));
   }
 
   private static String text(String type, byte[] body) {

@@ -23,8 +23,8 @@ import dev.muster.protocol.rest.audit.AuditProbe.Request;
 import dev.muster.service.Call;
 import dev.muster.service.Caller;
 import dev.muster.service.Policy;
-import dev.muster.service.WriteOptions;
 import dev.muster.service.config.ConfigService;
+import dev.muster.service.config.DirectWrite;
 import dev.muster.service.config.ItemKey;
 import dev.muster.service.config.PublishService;
 import dev.muster.service.watch.ReadOptions;
@@ -419,7 +419,7 @@ class AuditCoverageTest {
         .await()
         .atMost(timeout);
     publisher
-        .delete(new Call(policy, caller), key, new Precondition.None(), WriteOptions.NONE)
+        .delete(new Call(policy, caller), new DirectWrite(key, new Precondition.None()))
         .await()
         .atMost(timeout);
     assertEquals(

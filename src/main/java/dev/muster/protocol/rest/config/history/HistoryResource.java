@@ -18,6 +18,7 @@ import dev.muster.protocol.rest.openapi.Statuses;
 import dev.muster.service.Action;
 import dev.muster.service.Deleted;
 import dev.muster.service.Versioned;
+import dev.muster.service.config.DirectWrite;
 import dev.muster.service.config.ItemWritten;
 import dev.muster.service.config.PublishService;
 import dev.muster.service.config.history.HistoryService;
@@ -89,8 +90,8 @@ public class HistoryResource {
       throw MusterException.invalidParameter(
           "rollback", "is required. Send the release number to roll back to");
     }
-    return publisher.rollBack(
-        attribution.call(), path.key(), rollback, precondition(), allow.options());
+    var write = new DirectWrite(path.key(), precondition(), allow.options());
+    return publisher.rollBack(attribution.call(), write, rollback);
   }
 
   @DELETE
