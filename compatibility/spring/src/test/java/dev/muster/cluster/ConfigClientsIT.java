@@ -227,23 +227,8 @@ class ConfigClientsIT implements ConfigServerComparisons, ApolloScenarios {
   }
 
   private static Process startSync(String application, Path directory) throws IOException {
-    var builder =
-        new ProcessBuilder(
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                "-jar",
-                MusterProcess.jar().toString(),
-                "sync",
-                "--app=" + application,
-                "--url=" + muster.urls(""),
-                directory.toString())
-            .redirectErrorStream(true)
-            .redirectOutput(Path.of("target", "sync.log").toFile());
-    builder.command().addAll(1, JavaProgram.QUICK_START);
-    builder.environment().keySet().removeIf(name -> name.startsWith("MUSTER_"));
-    builder.environment().put("MUSTER_TOKEN", token);
-    Process process = builder.start();
-    Guardian.guard(process);
-    return process;
+    return muster.command(
+        token, Path.of("target", "sync.log"), "sync", "--app=" + application, directory.toString());
   }
 
   static Response spring(String path, String type) throws IOException {

@@ -104,6 +104,22 @@ final class SecuredCluster implements AutoCloseable {
     assertEquals(200, response.statusCode(), response.body());
   }
 
+  /** Starts the command line, with both of its outputs in a file. */
+  Process command(String token, Path output, String... arguments) throws IOException {
+    var builder =
+        new ProcessBuilder(Path.of(System.getProperty("java.home"), "bin", "java").toString())
+            .redirectErrorStream(true)
+            .redirectOutput(output.toFile());
+    builder.command().addAll(JavaProgram.QUICK_START);
+    builder.command().addAll(List.of("-jar", MusterProcess.jar().toString()));
+    builder.command().addAll(List.of(arguments));
+    builder.environment().keySet().removeIf(name -> name.startsWith("MUSTER_"));
+    builder.environment().putAll(Map.of("MUSTER_URL", urls(""), "MUSTER_TOKEN", token));
+    Process process = builder.start();
+    Guardian.guard(process);
+    return process;
+  }
+
   ApplicationStatus applications() {
     return new ApplicationStatus(cluster, List.of("Authorization", "Bearer " + adminToken));
   }
