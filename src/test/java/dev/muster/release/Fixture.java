@@ -1,5 +1,7 @@
 package dev.muster.release;
 
+import org.jspecify.annotations.Nullable;
+import static java.util.Objects.requireNonNull;
 import static org.junit.jupiter.api.Assertions.assertAll;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -89,7 +91,7 @@ record Fixture(Path directory, RequestScript script, Map<String, String> expecte
         .forEach((date, change) ->
             expected.put(
                 RENAMED + "configs /items/" + date,
-                expected.get(RENAMED + "changes /changes/" + change + "/at")));
+                requireNonNull(expected.get(RENAMED + "changes /changes/" + change + "/at"))));
     for (String item : List.of("new/a.yaml", "third.yaml")) {
       expected.compute(RENAMED + "history/" + item + " /revision", (_, was) -> ABOVE + was);
     }
@@ -137,8 +139,7 @@ record Fixture(Path directory, RequestScript script, Map<String, String> expecte
             .map(key -> () -> assertValue(expected.get(key), actual.get(key), key)));
   }
 
-  private static void assertValue(String expected, String actual, String key) {
-    if (expected.startsWith(ABOVE)) {
+  private static void assertValue(@Nullable String expected, @Nullable String actual, String key) { if (expected != null && actual != null && expected.startsWith(ABOVE)) {
       long bound = Long.parseLong(expected.substring(ABOVE.length()));
       assertTrue(Long.parseLong(actual) > bound, key + " is " + actual);
     } else {
