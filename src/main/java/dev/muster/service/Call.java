@@ -419,7 +419,6 @@ public final class Call {
   /** Returns the author to store with a change, such as {@code ann via deploy-token}. */
   public String author() {
     String name = caller.identity().name();
-
     if (name.isEmpty() || name.equals(declaredAuthor)) {
       return declaredAuthor;
     }

@@ -1,6 +1,5 @@
 package dev.muster.release;
 
-import org.jspecify.annotations.Nullable;
 import static java.util.Objects.requireNonNull;
 import static org.junit.jupiter.api.Assertions.assertAll;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -18,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A zip that {@link ReleasedData} has recorded, unpacked in a directory.
@@ -139,7 +139,8 @@ record Fixture(Path directory, RequestScript script, Map<String, String> expecte
             .map(key -> () -> assertValue(expected.get(key), actual.get(key), key)));
   }
 
-  private static void assertValue(@Nullable String expected, @Nullable String actual, String key) { if (expected != null && actual != null && expected.startsWith(ABOVE)) {
+  private static void assertValue(@Nullable String expected, @Nullable String actual, String key) {
+    if (expected != null && actual != null && expected.startsWith(ABOVE)) {
       long bound = Long.parseLong(expected.substring(ABOVE.length()));
       assertTrue(Long.parseLong(actual) > bound, key + " is " + actual);
     } else {

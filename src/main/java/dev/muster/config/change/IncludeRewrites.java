@@ -75,7 +75,6 @@ public final class IncludeRewrites {
       }
     }
     Content rewritten = content.withText(text);
-
     if (!meaning(item, content, renaming::apply).equals(meaning(item, rewritten, name -> name))) {
       throw new Rejected(
               ErrorCode.INAPPLICABLE_CHANGE,
