@@ -45,7 +45,7 @@ class SecuredDeliveryIT {
       awaitCurrency(OTHERS, "CHF");
 
       String rollout = "/rollouts/application.yml";
-      send("PUT", rollout + "?clients=" + String.join(",", CANARIES), shared("GBP"));
+      send("PUT", rollout + "?clients=cart-1,storefront@storefront-1", shared("GBP"));
       awaitCurrency(CANARIES, "GBP");
       Servers.until("both report", () -> send("GET", rollout, "").path("applied").asInt() == 2);
       OTHERS.forEach(id -> assertEquals("CHF", currency(id), id));
