@@ -18,6 +18,7 @@ import dev.muster.service.config.ConfigService;
 import dev.muster.service.config.ConfigView;
 import dev.muster.service.config.ContentHashService;
 import dev.muster.service.config.ContentHashService.ContentHash;
+import dev.muster.service.config.DirectWrite;
 import dev.muster.service.config.ItemKey;
 import dev.muster.service.config.PublishService;
 import dev.muster.service.config.Tracking;
@@ -131,7 +132,12 @@ class ConfigOperations {
                     content.length > Workers.INLINE_BYTES_MAX,
                     () -> contentType(call, key, declared, content))
                 .chain(type ->
-                    publisher.publish(call, key, type, Bytes.wrap(content), metadata, condition)))
+                    publisher.publish(
+                        call,
+                        new DirectWrite(key, condition),
+                        type,
+                        Bytes.wrap(content),
+                        metadata)))
         .onFailure(NacosErrors.is(ErrorCode.ALREADY_EXISTS))
         .transform(exists ->
             new MusterException(
@@ -146,7 +152,7 @@ class ConfigOperations {
       throw grayRelease("beta");
     }
     return publisher
-        .delete(call, ConfigId.of(request).key(), new Precondition.None())
+        .delete(call, new DirectWrite(ConfigId.of(request).key(), new Precondition.None()))
         .onFailure(NacosErrors.isAbsent(ErrorCode.UNKNOWN_ITEM))
         .recoverWithNull();
   }

@@ -2,6 +2,8 @@ package dev.muster.protocol.rest.binding;
 
 import dev.muster.service.Call;
 import dev.muster.service.WriteOptions;
+import dev.muster.service.config.DirectWrite;
+import dev.muster.service.config.ItemKey;
 import jakarta.ws.rs.BeanParam;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.eclipse.microprofile.openapi.annotations.parameters.Parameter;
@@ -18,12 +20,16 @@ public record DirectWriteParams(
         @Schema(enumeration = "none")
         @Nullable String steps) {
 
-  /** A write without a bake time, such as a kill switch, must not wait for a canary either. */
   public Call call() {
-    Call call = publication.call();
-    if (steps != null) {
-      return call.with(WriteOptions::endingRollouts);
-    }
-    return publication.bake() == null ? call : call.with(WriteOptions::withoutCanary);
+    return publication.call();
+  }
+
+  /** A write without a bake time, such as a kill switch, must not wait for a canary either. */
+  public DirectWrite of(ItemKey key) {
+    boolean skipsBake = publication.bake() != null;
+    var options =
+        new WriteOptions(
+            skipsBake, skipsBake || steps != null, steps != null, publication.allow().harms());
+    return new DirectWrite(key, CurrentRequest.precondition(), options);
   }
 }

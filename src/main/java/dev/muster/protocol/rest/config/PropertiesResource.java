@@ -2,7 +2,6 @@ package dev.muster.protocol.rest.config;
 
 import static dev.muster.protocol.rest.binding.CurrentRequest.call;
 import static dev.muster.protocol.rest.binding.CurrentRequest.context;
-import static dev.muster.protocol.rest.binding.CurrentRequest.precondition;
 
 import dev.muster.config.ConfigLimits;
 import dev.muster.error.ErrorCode;
@@ -22,10 +21,9 @@ import dev.muster.service.Action;
 import dev.muster.service.Call;
 import dev.muster.service.Versioned;
 import dev.muster.service.config.ConfigService;
-import dev.muster.service.config.ItemKey;
+import dev.muster.service.config.DirectWrite;
 import dev.muster.service.config.ItemWritten;
 import dev.muster.service.config.PublishService;
-import dev.muster.store.replicated.write.Precondition;
 import io.smallrye.mutiny.Uni;
 import jakarta.ws.rs.BeanParam;
 import jakarta.ws.rs.DELETE;
@@ -82,9 +80,12 @@ public class PropertiesResource {
       @BeanParam ItemPath path,
       @BeanParam KeyParam property,
       @BeanParam DocumentParam document,
+      @Parameter(description = "`true` masks a secret's value, and is audited as `secret.inspect`")
+          @RestQuery
+          boolean masked,
       @BeanParam ReadParams read) {
     return configs.property(
-        call(), path.key(), property.name(), document.forRead(), read.options());
+        call(), path.key(), property.name(), document.forRead(), masked, read.options());
   }
 
   @PUT
@@ -106,15 +107,13 @@ public class PropertiesResource {
       @BeanParam DocumentParam document,
       @BeanParam DirectWriteParams publication) {
     Call call = publication.call();
-    ItemKey key = path.key();
+    DirectWrite write = publication.of(path.key());
     String name = property.name();
-    Precondition precondition = precondition();
-    DocumentChoice choice = document.forWrite(precondition);
+    DocumentChoice choice = document.forWrite(write.precondition());
     String type = MediaTypes.ofContent(ConfigHttp.contentType());
     MediaTypes.requireUnlessDefault(MediaTypes.withoutParameters(type), "text/plain");
     return Bodies.bytes(context(), ConfigLimits.PROPERTY_VALUE_BYTES_MAX)
-        .flatMap(
-            body -> publisher.setProperty(call, key, name, text(type, body), choice, precondition));
+        .flatMap(body -> publisher.setProperty(call, write, name, text(type, body), choice));
   }
 
   @DELETE
@@ -130,12 +129,9 @@ public class PropertiesResource {
       @BeanParam KeyParam property,
       @BeanParam DocumentParam document,
       @BeanParam DirectWriteParams publication) {
+    DirectWrite write = publication.of(path.key());
     return publisher.removeProperty(
-        publication.call(),
-        path.key(),
-        property.name(),
-        document.forWrite(precondition()),
-        precondition());
+        publication.call(), write, property.name(), document.forWrite(write.precondition()));
   }
 
   private static String text(String type, byte[] body) {
