@@ -102,8 +102,13 @@ public record LostKeys(Set<Loss> found, boolean isComplete) {
     }
   }
 
-  /** Finds what a change takes from the running processes that read its items. */
-  public static LostKeys of(ChangeImpact impact, ShownValues values) {
+    /**
+   * Finds what a change takes from the running processes that read its items.
+   *
+   * @param isRenamed tests a deleted item. An effective configuration finds such an item under its
+   *     new name, or else the change is a {@code drop}.
+   */
+  public static LostKeys of(ChangeImpact impact, ShownValues values, Predicate<String> isRenamed) {
     Set<Loss> found = new LinkedHashSet<>();
     if (impact.state.tree().find(NamespaceNodes.processes(impact.namespace)) == null) {
       return new LostKeys(found, true);
@@ -140,7 +145,8 @@ public record LostKeys(Set<Loss> found, boolean isComplete) {
       }
       List<String> read = effect.items().stream().sorted().toList();
       read.stream()
-          .filter(cleared::contains)
+          .filter(item -> cleared.contains(item) && !isRenamed.test(item))
+
           .forEach(item -> found.add(lossOfAll(client.app(), client.profiles(), item)));
       List<Versions> layers = read.stream().map(shrunk::get).filter(Objects::nonNull).toList();
       lossOf(client.app(), client.profiles(), effect.keys(), layers, effect.items())

@@ -7,6 +7,7 @@ import dev.muster.config.check.LostKeys;
 import dev.muster.config.check.LostKeys.Loss;
 import dev.muster.config.check.LostKeys.Move;
 import dev.muster.config.check.ShownValues;
+import dev.muster.config.history.Renaming;
 import dev.muster.config.effective.layer.EffectiveLimits;
 import dev.muster.service.Addresses;
 import dev.muster.service.Call;
@@ -26,7 +27,9 @@ public final class LossWarnings {
   /** Returns the warnings about a plan. Call it on a worker. */
   static List<String> of(Call call, Plan plan, ShownValues values) {
     String namespace = plan.namespace();
-    LostKeys lost = LostKeys.of(plan.impact(), values);
+    Renaming renaming = plan.changeSet().origin().renaming();
+    LostKeys lost =
+        LostKeys.of(plan.impact(), values, item -> renaming != null && renaming.moves(item));
     var visible = new VisibleApplications(call, plan.state(), namespace);
     List<String> warnings = new ArrayList<>();
     for (Loss loss : lost.found()) {

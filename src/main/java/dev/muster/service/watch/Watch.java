@@ -158,7 +158,7 @@ public final class Watch<T> {
         turnKey = found == null ? query.cacheKey() : found.cacheKey();
         return false;
       }
-      if (isKnown(found) || (held != null && Arrays.equals(held, digest(found)))) {
+      if (isKnown(found) || hasSameValue(found)) {
         confirm(stored, found);
       } else {
         Objects.requireNonNull(poll).requireRoom(this);
@@ -174,6 +174,11 @@ public final class Watch<T> {
 
   private boolean isKnown(Observation<T> found) {
     return found.isUnchanged() || options.known().contains(found.version());
+  }
+
+    /** A deleted service's version is 0, and clients accept no 304 that lowers their ETag. */
+  private boolean hasSameValue(Observation<T> found) {
+    return held != null && found.version() >= version && Arrays.equals(held, digest(found));
   }
 
   private boolean needsWorker(Observation<T> found) {

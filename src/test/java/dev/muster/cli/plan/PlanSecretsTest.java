@@ -1,5 +1,6 @@
 package dev.muster.cli.plan;
 
+import static io.restassured.RestAssured.given;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
@@ -77,6 +78,26 @@ class PlanSecretsTest extends CliFixture {
     assertEquals("aborted", aborted.path("outcome").asText());
     assertEquals("The item is secret.", aborted.at("/items/0/whyNoDiff").asText());
     assertFalse(aborted.toString().contains("hunter"), aborted::toString);
+  }
+
+    @Test
+  void aRunningProcessLosesADeletedSecretButNoRenamedOne() throws IOException {
+    ok("config", "put", "web.yaml", file("a", "password: hunter2"), "--secret");
+    given()
+        .header("Authorization", "Bearer " + Files.readString(Path.of(tokenFile)).strip())
+        .header("Muster-Client", "web@1")
+        .get(api("/effective/web"))
+        .then()
+        .statusCode(200);
+    Await.until(
+        "the process is recorded",
+        () -> run(new ByteArrayOutputStream(), "app", "status", "web").out().contains("@1"));
+
+    Run renamed = ok("config", "rename", "web.yaml", "web.yml");
+    Run deleted = ok("config", "delete", "web.yml", "--allow", "drop");
+
+    assertFalse((renamed.out() + renamed.err()).contains("lose"), renamed::toString);
+    assertContains("lose all of web.yml", deleted.err());
   }
 
   private static void assertMasked(Run run) {

@@ -126,7 +126,7 @@ class ImpactCostTest {
     Plan plan = CheckedPlan.of(new Planner(fixture.secrets).plan(state, changeSet)).plan();
     assertEquals(List.of(), plan.impact().onStopped().failures());
     ShownValues values = plan.impact().values(item -> false);
-    assertEquals(Set.of(), LostKeys.of(plan.impact(), values).found());
+    assertEquals(Set.of(), LostKeys.of(plan.impact(), values, _ -> false).found());
     assertEquals(Set.of(), plan.isRollback() ? PastStates.mixedBy(plan) : Set.of());
     var search = new ImpactSearch(plan.impact().applications(), values, at -> true);
     assertEquals(1, search.run().applications().size());

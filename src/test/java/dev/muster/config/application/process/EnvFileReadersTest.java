@@ -122,7 +122,7 @@ class EnvFileReadersTest extends ProcessFixture {
         values.effectOn(CART).keys());
     assertEquals(
         List.of(List.of("C")),
-        LostKeys.of(impact, values).found().stream().map(LostKeys.Loss::keys).toList());
+        LostKeys.of(impact, values, _ -> false).found().stream().map(LostKeys.Loss::keys).toList());
   }
 
   @Test

@@ -11,6 +11,7 @@ import static org.hamcrest.Matchers.nullValue;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.muster.cluster.Await;
 import dev.muster.protocol.rest.RawRequest;
 import dev.muster.store.core.Change;
 import dev.muster.store.core.Command;
@@ -257,6 +258,24 @@ public class InstancesResourceTest {
     HttpResponse<String> response = poll.get(20, TimeUnit.SECONDS);
     assertEquals(200, response.statusCode());
     assertTrue(response.body().contains("cart-1"), response.body());
+  }
+
+    @Test
+  void theRemovalOfAnEmptyServiceIsNoNotModifiedWithALowerEtag() throws Exception {
+    put("/cart-1", BODY);
+    given().delete(instances + "/cart-1").then().statusCode(200);
+    String etag = list("").header("ETag", not("\"0\"")).extract().header("ETag");
+    CompletableFuture<HttpResponse<String>> poll = poll(instances, etag, 10);
+    Await.until(
+        "the poll waits",
+        () -> given().get(services + "/cart/subscribers").<Integer>path("subscribers.size()") == 1);
+
+    var removal = new Change.DeleteSubtree(NamespaceNodes.services(namespace).child("cart"));
+    store.submit(new Command.Transact(List.of(), List.of(removal))).join();
+
+    HttpResponse<String> response = poll.get(20, TimeUnit.SECONDS);
+    assertEquals(200, response.statusCode());
+    assertEquals("\"0\"", response.headers().firstValue("ETag").orElse(""));
   }
 
   @Test
