@@ -29,8 +29,17 @@ import org.jspecify.annotations.Nullable;
 final class ConfigReports {
   private static final Logger LOG = System.getLogger(ConfigReports.class.getName());
 
-  /** The codes of rejections that end by themselves: a rate limit, and an unfinished upgrade. */
-  private static final Set<String> TEMPORARY = Set.of("too-many-requests", "inapplicable-change");
+  /**
+   * The codes of rejections that can end while the report is still true: a rate limit, an
+   * unfinished upgrade, and a missing credential or grant.
+   */
+  private static final Set<String> TEMPORARY =
+      Set.of(
+          "too-many-requests",
+          "inapplicable-change",
+          "token-needed",
+          MusterException.INVALID_TOKEN,
+          "not-allowed");
 
   /** Reports per request. Even with the longest names and reasons, they fit in the body limit. */
   private static final int BATCH_MAX = 250;
@@ -277,8 +286,8 @@ final class ConfigReports {
         .withHeader("Content-Type", "application/json");
   }
 
-  /** Whether a retry would fail in the same way. */
-  private static boolean isFinal(MusterException failure) {
+  /** Whether the servers have judged the report, or never will. */
+  private static boolean isRejection(MusterException failure) {
     return (failure.status() >= 400 && failure.status() < 500 && failure.status() != 429)
         || failure.code().equals(MusterException.CLOSED);
   }
@@ -292,7 +301,7 @@ final class ConfigReports {
           response == null
               ? Futures.toMusterException(error)
               : MusterException.from(response, MusterException.Outcome.NOT_DONE);
-      if (isFinal(failure)) {
+      if (isRejection(failure)) {
         finish(reports, reports.stream().collect(Collectors.toMap(Report::item, any -> failure)));
       } else {
         retryLater(reports);

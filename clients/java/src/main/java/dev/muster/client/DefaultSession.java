@@ -45,6 +45,7 @@ final class DefaultSession implements Session {
   private final Map<String, DefaultCampaign> campaigns = new HashMap<>();
   private final List<Mailbox<MusterException>> lossMailboxes = new ArrayList<>();
   private Backoff backoff;
+  private final FailureCauses causes = new FailureCauses();
   private volatile String cluster;
 
   /** When the last acknowledged heartbeat was sent. */
@@ -189,6 +190,7 @@ final class DefaultSession implements Session {
         return;
       }
       if (response != null && response.isSuccess()) {
+        causes.clear();
         cluster = response.cluster(); // A new cluster may not have had an identity yet.
         onHeartbeat(sentMillis);
         return;
@@ -197,7 +199,9 @@ final class DefaultSession implements Session {
           response != null
               ? MusterException.from(response, Outcome.NOT_DONE)
               : Futures.toMusterException(failure);
-      LOG.log(Level.DEBUG, () -> this + " could not be kept alive: " + cause.getMessage());
+      LOG.log(
+          causes.add(cause) ? Level.WARNING : Level.DEBUG,
+          () -> this + " could not be kept alive, retrying: " + cause.getMessage());
       long delayMillis = backoff.nextMillis(Math.min(cause.retryAfterMillis(), ttlMillis / 6));
       long leftMillis = renewedMillis + ttlMillis - timer.nowMillis();
       next =

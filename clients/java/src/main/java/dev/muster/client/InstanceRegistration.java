@@ -134,13 +134,15 @@ final class InstanceRegistration implements Registration {
     }
   }
 
-  /** Returns the result of the first registration. If it is rejected, there are no retries. */
-  CompletableFuture<State> firstResult() {
-    return firstResult;
-  }
-
-  synchronized void start() {
+  /**
+   * Starts registering, and returns the first result, which is PENDING after the timeout. A
+   * rejection within the timeout fails the result and ends the registration. A later one has no
+   * caller to receive it, so it is logged and retried.
+   */
+  synchronized CompletableFuture<State> start(long timeoutMillis) {
+    timer.unlessDone(firstResult, timeoutMillis, () -> firstResult.complete(State.PENDING));
     sendHeartbeat(sequence);
+    return firstResult;
   }
 
   /** Sends one heartbeat. Its response schedules the next, so there is only ever one loop. */
@@ -314,7 +316,9 @@ final class InstanceRegistration implements Registration {
       return;
     }
     if (causes.add(failure)) {
-      LOG.log(Level.WARNING, this + " could not be renewed, retrying: " + failure.getMessage());
+      String action = isRegistered ? "renewed" : "registered";
+      LOG.log(
+          Level.WARNING, this + " could not be " + action + ", retrying: " + failure.getMessage());
     }
     // A proxy's Retry-After may be longer than the lease.
     long delayMillis = backoff.nextMillis(Math.min(failure.retryAfterMillis(), leaseMillis / 6));

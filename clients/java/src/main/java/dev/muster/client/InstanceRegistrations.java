@@ -1,6 +1,5 @@
 package dev.muster.client;
 
-import dev.muster.client.internal.concurrent.Timer;
 import dev.muster.client.internal.transport.Call;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
@@ -53,32 +52,14 @@ final class InstanceRegistrations {
             "this client has registered " + name + " already: close that registration first");
       }
     }
-    CompletableFuture<Registration.State> first = new CompletableFuture<>();
-    Timer.Task timeout =
-        context
-            .timer()
-            .after(
-                context.operationTimeoutMillis(), () -> first.complete(Registration.State.PENDING));
-    var unused =
-        registration
-            .firstResult()
-            .whenComplete((state, failure) -> {
-              if (failure == null) {
-                first.complete(state);
-              } else {
-                first.completeExceptionally(failure);
-              }
-            });
-    registration.start();
     try {
-      if (Futures.join(first) == Registration.State.PENDING) {
+      Registration.State first = Futures.join(registration.start(context.operationTimeoutMillis()));
+      if (first == Registration.State.PENDING) {
         LOG.log(Level.WARNING, registration + " is not registered yet; retrying in the background");
       }
     } catch (MusterException e) {
       var unusedClosing = registration.closeAsync();
       throw e;
-    } finally {
-      timeout.cancel();
     }
     return registration;
   }

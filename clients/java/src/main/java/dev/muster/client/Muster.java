@@ -367,9 +367,9 @@ public final class Muster implements AutoCloseable {
   /**
    * Registers an instance and keeps it registered until the registration or the client is closed.
    * Blocks until it is registered. If no server responds within the operation timeout, returns a
-   * PENDING registration that keeps retrying.
+   * PENDING registration that keeps retrying, even if the servers then reject it.
    *
-   * @throws MusterException if the servers reject the instance, which is not retried
+   * @throws MusterException if the servers reject the instance before this method returns
    */
   public Registration register(String service, Instance instance) {
     requireOpen();

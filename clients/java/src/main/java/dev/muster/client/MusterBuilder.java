@@ -44,6 +44,7 @@ public final class MusterBuilder {
   private String namespace = NAMESPACE_DEFAULT;
   private @Nullable Path cacheDirectory;
   private @Nullable Path cacheKeyFile;
+  private @Nullable Path tokenFile;
   private @Nullable Executor listenerExecutor;
   private @Nullable String clientName;
   private final SortedMap<String, String> labels = new TreeMap<>();
@@ -142,6 +143,7 @@ public final class MusterBuilder {
    */
   public MusterBuilder token(Supplier<String> newToken) {
     token = newToken == null ? null : () -> validateToken(newToken.get().strip());
+    tokenFile = null;
     return this;
   }
 
@@ -151,7 +153,9 @@ public final class MusterBuilder {
    * unreadable.
    */
   public MusterBuilder tokenFile(Path file) {
-    return token(() -> readToken(file));
+    token(() -> readToken(file));
+    tokenFile = file;
+    return this;
   }
 
   private static String readToken(Path file) {
@@ -202,7 +206,7 @@ public final class MusterBuilder {
   /**
    * Sets a file with at least 16 random bytes, from which the key for the secrets in the disk cache
    * is derived. By default it is derived from the token, or else from the client certificate's key.
-   * Set this if the credential can change while no client runs.
+   * Set this if the cache outlives both its credential and its pod or the uptime of its host.
    */
   public MusterBuilder cacheKeyFile(Path file) {
     cacheKeyFile = file;
@@ -306,7 +310,10 @@ public final class MusterBuilder {
     DiskCache cache = null;
     if (cacheDirectory != null) {
       try {
-        cache = new DiskCache(cacheDirectory, CacheCredential.of(cacheKeyFile, token, tls));
+        Path credentialFile = cacheKeyFile != null ? null : token == null ? tls.key() : tokenFile;
+        cache =
+            new DiskCache(
+                cacheDirectory, CacheCredential.of(cacheKeyFile, token, tls), credentialFile);
       } catch (IOException e) {
         throw new UncheckedIOException("cannot use the cache directory " + cacheDirectory, e);
       }

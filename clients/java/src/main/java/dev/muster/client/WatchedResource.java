@@ -5,8 +5,6 @@ import dev.muster.client.internal.cache.ResourceSnapshot;
 import dev.muster.client.internal.concurrent.Mailbox;
 import dev.muster.client.internal.concurrent.Timer;
 import dev.muster.client.internal.transport.ApiResponse;
-import java.lang.System.Logger;
-import java.lang.System.Logger.Level;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
@@ -21,8 +19,6 @@ import org.jspecify.annotations.Nullable;
  * and marks it stale, or falls back to the disk cache if it has none. Holds no thread; thread-safe.
  */
 final class WatchedResource {
-  private static final Logger LOG = System.getLogger(WatchedResource.class.getName());
-
   private final Resource resource;
   private final @Nullable DiskCache cache;
   private final Timer timer;
@@ -342,8 +338,11 @@ final class WatchedResource {
 
   /** Records an unusable response without marking the version stale. */
   synchronized void recordUnusableResponse(MusterException latest) {
-    LOG.log(Level.DEBUG, () -> resource.path() + ": " + latest.getMessage());
     if (!closed) {
+      if (causes.add(latest)) {
+        outages.warn(
+            resource.path() + " cannot be watched, retrying: " + latest.getMessage(), latest);
+      }
       setFailure(latest);
     }
   }

@@ -27,6 +27,8 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests that a secret reaches the disk cache only in encrypted form, and stays usable there. */
@@ -84,7 +86,7 @@ class CachedSecretsTest extends ClientFixture {
 
   private @Nullable ResourceSnapshot cached(String resource, String credential) {
     try {
-      return new DiskCache(directory, () -> credential).read(resource);
+      return new DiskCache(directory, () -> credential, null).read(resource);
     } catch (IOException e) {
       throw new AssertionError(e);
     }
@@ -164,6 +166,27 @@ class CachedSecretsTest extends ClientFixture {
     }
     assertEquals(PASSWORD, run(withToken(), DOWN));
     assertEquals(List.of(), Planted.in(directory));
+  }
+
+  @Test
+  @EnabledOnOs(OS.LINUX)
+  void opensAfterRotationsWhileNoProcessRuns() throws Exception {
+    copyReleased("7ea97670/token");
+    assertEquals("hunter2", run(withToken(), DOWN));
+    for (String next : List.of("second", "third")) {
+      Files.writeString(token, next);
+      assertEquals("hunter2", run(withToken(), DOWN));
+      assertNotNull(cached(PATH, next));
+    }
+    assertNull(cached(PATH, "first"));
+  }
+
+  @Test
+  void aProcessWithAnotherTokenFileGetsNoKey() throws Exception {
+    runOnline(withToken(), true);
+    withToken().tokenFile(Files.writeString(parent.resolve("other"), "other")).build().close();
+    assertNull(cached(PATH, "other"));
+    assertNotNull(cached(PATH, "first"));
   }
 
   @Test
@@ -270,7 +293,7 @@ class CachedSecretsTest extends ClientFixture {
 
   @Test
   void writesNoSecretWhileTheCredentialIsUnreadable() throws IOException {
-    var cache = new DiskCache(directory, () -> "");
+    var cache = new DiskCache(directory, () -> "", null);
     cache.write(ITEM, new ResourceSnapshot("", 7, 7, "", PASSWORD.getBytes(UTF_8), true));
     assertEquals(List.of(), Planted.in(directory));
   }

@@ -13,6 +13,7 @@ import java.util.function.Predicate;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests that the client reports whether its listeners applied each revision of an item. */
@@ -196,8 +197,9 @@ class ConfigReportsTest {
     }
   }
 
-  @Test
-  void retriesUnacknowledgedReport() throws Exception {
+  @ParameterizedTest
+  @CsvSource({"503,unavailable", "401,invalid-token", "401,token-needed", "403,not-allowed"})
+  void retriesUnacknowledgedReport(int status, String code) throws Exception {
     ManualTimer timer = new ManualTimer();
     try (FakeServer server = new FakeServer();
         Muster client =
@@ -211,8 +213,7 @@ class ConfigReportsTest {
       Await.until(
           "a retry is scheduled",
           () -> {
-            server.tryRespondTo(
-                ConfigReportsTest::isReport, FakeServer.problem(503, "unavailable", ""));
+            server.tryRespondTo(ConfigReportsTest::isReport, FakeServer.problem(status, code, ""));
             timer.advance(100);
             return timer.delays().contains(Limits.REPORT_AGAIN_MILLIS);
           });

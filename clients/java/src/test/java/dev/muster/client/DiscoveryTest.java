@@ -13,6 +13,8 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests heartbeats, expired and replaced registrations, and instance lists during outages. */
 @Timeout(60)
@@ -258,6 +260,24 @@ class DiscoveryTest extends ClientFixture {
           timer.advance(1_000);
           return registration.state() == State.REGISTERED;
         });
+  }
+
+  @ParameterizedTest
+  @CsvSource({"401,invalid-token", "403,not-allowed", "404,unknown-namespace"})
+  void pendingRegistrationOutlastsARejection(int status, String code) throws Exception {
+    server.always(FakeServer.problem(503, "unavailable", ""));
+    CompletableFuture<Registration> registering =
+        CompletableFuture.supplyAsync(() -> client.register("cart", CART));
+    advanceUntil("register returns", registering::isDone);
+    Registration registration = registering.get();
+
+    server.always(FakeServer.problem(status, code, ""));
+    int requestCount = server.requests().size();
+    advanceUntil("it is retried", () -> server.requests().size() > requestCount + 2);
+    assertEquals(State.PENDING, registration.state());
+
+    server.always(registered(12));
+    advanceUntil("registered", () -> registration.state() == State.REGISTERED);
   }
 
   private static String list(String... ids) {

@@ -145,7 +145,7 @@ public final class MusterNode {
   }
 
   /** Runs a command of the CLI in the node's directory or, without arguments, the node itself. */
-  Process run(String... arguments) throws IOException {
+  public Process run(String... arguments) throws IOException {
     Files.createDirectories(directory);
     List<String> command =
         new ArrayList<>(

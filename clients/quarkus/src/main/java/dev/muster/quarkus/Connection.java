@@ -2,6 +2,7 @@ package dev.muster.quarkus;
 
 import dev.muster.client.Muster;
 import dev.muster.client.MusterBuilder;
+import dev.muster.client.internal.cache.CacheHome;
 import dev.muster.quarkus.internal.DevServicesSettings;
 import dev.muster.quarkus.internal.FailedStart;
 import java.io.UncheckedIOException;
@@ -209,9 +210,8 @@ public record Connection(
   /** Returns a separate directory per cluster, because their revisions are not comparable. */
   private static Path cacheDirectory(List<URI> servers) {
     String cluster = servers.stream().map(URI::toString).sorted().reduce("", (a, b) -> a + "," + b);
-    return Path.of(System.getProperty("user.home", "."))
-        .resolve(".cache/muster")
-        .resolve(UUID.nameUUIDFromBytes(cluster.getBytes(StandardCharsets.UTF_8)).toString());
+    return CacheHome.directory(
+        UUID.nameUUIDFromBytes(cluster.getBytes(StandardCharsets.UTF_8)).toString());
   }
 
   /**

@@ -200,7 +200,7 @@ class TakeoverIT {
         -Dmuster.url=https://muster.test:8441,https://muster.test:8442,https://muster.test:8443
         -Dmuster.tls.ca=ca.crt
         -Dmuster.token-file=token
-        -Duser.home=%s
+        -Dmuster.cache-directory=%s
         """
             .formatted(directory.resolve(name));
     return Objects.requireNonNull(hosts.get(address))

@@ -55,8 +55,8 @@ public interface MusterRuntimeConfig {
   Optional<String> cacheDirectory();
 
   /**
-   * A file with at least 16 random bytes that encrypt the cached secrets. Set it if the credential
-   * can change while the application is stopped.
+   * A file with at least 16 random bytes that encrypt the cached secrets. Set it if the cache
+   * outlives both its pod and its credential.
    */
   @ConfigDocDefault("the token, or else the client certificate's key")
   Optional<String> cacheKeyFile();

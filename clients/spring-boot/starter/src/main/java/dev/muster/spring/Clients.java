@@ -2,6 +2,7 @@ package dev.muster.spring;
 
 import dev.muster.client.Muster;
 import dev.muster.client.MusterBuilder;
+import dev.muster.client.internal.cache.CacheHome;
 import dev.muster.client.internal.framework.HostName;
 import dev.muster.spring.config.StartupException;
 import java.io.UncheckedIOException;
@@ -127,10 +128,6 @@ final class Clients {
       return settings.cacheDirectory();
     }
     byte[] cluster = new TreeSet<>(settings.url()).toString().getBytes(StandardCharsets.UTF_8);
-    return Path.of(
-        System.getProperty("user.home"),
-        ".cache",
-        "muster",
-        UUID.nameUUIDFromBytes(cluster).toString());
+    return CacheHome.directory(UUID.nameUUIDFromBytes(cluster).toString());
   }
 }

@@ -24,6 +24,10 @@ final class CacheKey {
 
   private final byte[] key;
 
+  private CacheKey(byte[] key) {
+    this.key = key;
+  }
+
   /** The credential is the HMAC's message: as its key, a long one would count only by its hash. */
   CacheKey(String credential) {
     try {
@@ -42,6 +46,17 @@ final class CacheKey {
 
   boolean isSameAs(CacheKey other) {
     return MessageDigest.isEqual(key, other.key);
+  }
+
+  /** Returns another key, encrypted with this one. */
+  byte[] wrap(CacheKey other) {
+    return encrypt(other.key);
+  }
+
+  /** Reverses {@link #wrap}. Returns null if the bytes have another key or are damaged. */
+  @Nullable CacheKey unwrap(byte[] wrapped) {
+    byte[] other = isEncrypted(wrapped) ? decrypt(wrapped) : null;
+    return other == null ? null : new CacheKey(other);
   }
 
   byte[] encrypt(byte[] plain) {

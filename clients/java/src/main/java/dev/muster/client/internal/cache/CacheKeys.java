@@ -18,8 +18,15 @@ final class CacheKeys {
 
   private String problem = "";
 
-  CacheKeys(Supplier<String> credential) {
+  /** Whether a key was ever needed, which it is not in a cache without secrets. */
+  private boolean isUsed;
+
+  /** The key of an earlier process counts as retired, unless the credential is still the same. */
+  CacheKeys(Supplier<String> credential, @Nullable CacheKey inherited) {
     this.credential = credential;
+    if (inherited != null) {
+      keys.add(inherited);
+    }
   }
 
   /** Reads the credential. While it is unreadable, as during its rotation, the last key stays. */
@@ -44,7 +51,13 @@ final class CacheKeys {
     if (keys.isEmpty()) {
       throw new IOException("the credential that encrypts the cache is unusable: " + problem);
     }
+    isUsed = true;
     return keys.get(0);
+  }
+
+  /** Returns the key that all encrypted files have, or null if there are none or several. */
+  synchronized @Nullable CacheKey settled() {
+    return isUsed && keys.size() == 1 ? keys.get(0) : null;
   }
 
   /** Returns the keys of the earlier credentials, as of the last refresh. */

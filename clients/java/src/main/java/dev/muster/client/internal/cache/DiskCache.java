@@ -41,6 +41,9 @@ public final class DiskCache {
   /** Null if the client has no credential. */
   private final @Nullable CacheKeys keys;
 
+  /** Null unless the credential is in a file. */
+  private final @Nullable KeyHandover handover;
+
   private final AtomicInteger fileCount = new AtomicInteger();
 
   /** The versions that this process last wrote or read, to skip writes that are not newer. */
@@ -62,17 +65,27 @@ public final class DiskCache {
 
   /** Opens the cache of a client without a credential, which encrypts nothing. */
   public DiskCache(Path directory) throws IOException {
-    this(directory, null);
+    this(directory, null, null);
   }
 
   /**
    * Creates the directory if needed, accessible only to its owner.
    *
-   * @param credential returns the current text from which the key is derived
+   * @param credential returns the current text from which the key is derived. Without it, nothing
+   *     is encrypted
+   * @param credentialFile the file that has this text, if any. The cache then also opens if the
+   *     file has been rotated since the last process ended, as {@link KeyHandover} describes
    */
-  public DiskCache(Path directory, @Nullable Supplier<String> credential) throws IOException {
+  public DiskCache(
+      Path directory, @Nullable Supplier<String> credential, @Nullable Path credentialFile)
+      throws IOException {
     files = new CacheFiles(directory);
-    keys = credential == null ? null : new CacheKeys(credential);
+    handover =
+        credentialFile == null ? null : new KeyHandover(files, credentialFile, KeyHandover.TMPFS);
+    keys =
+        credential == null
+            ? null
+            : new CacheKeys(credential, handover == null ? null : handover.receive());
     fileCount.set(files.list().size());
     files.deleteAbandoned();
   }
@@ -210,13 +223,21 @@ public final class DiskCache {
     }
   }
 
-  /** Encrypts the files of earlier credentials with the current one, if there are any. */
+  /** Moves the files to the current credential's key, and leaves that key to the next process. */
   private void followRotation() {
     if (keys == null) {
       return;
     }
-    CacheKeys own = keys;
-    own.refresh();
+    keys.refresh();
+    encryptAgain(keys);
+    CacheKey settled = keys.settled();
+    if (handover != null && settled != null) {
+      change("keep the cache's key for the next start", () -> handover.leave(settled));
+    }
+  }
+
+  /** Encrypts the files of earlier credentials with the current one, if there are any. */
+  private void encryptAgain(CacheKeys own) {
     List<CacheKey> retired = own.retired();
     if (retired.isEmpty()) {
       return;
