@@ -3,9 +3,9 @@ package dev.muster.service.config;
 import dev.muster.access.AccessNodes;
 import dev.muster.access.permission.Verb;
 import dev.muster.config.ProcessNodes;
-import dev.muster.config.application.process.ContestedNames;
 import dev.muster.config.application.process.Credential;
 import dev.muster.config.application.process.ProcessLimits;
+import dev.muster.config.application.process.ProcessMark;
 import dev.muster.config.application.process.ProcessRecord;
 import dev.muster.config.application.process.ProcessRecord.Identity;
 import dev.muster.config.application.process.ProcessRecord.Kind;
@@ -188,7 +188,7 @@ public class ProcessTracker {
   private void markIfContested(Call call, String namespace) {
     String client = call.caller().clientId();
     if (client != null && !ownership.speaksFor(call, namespace, client)) {
-      ContestedNames.mark(store, namespace, client, call.caller().identity().name());
+      ProcessMark.CONTENDER.add(store, namespace, client, call.caller().identity().name());
     }
   }
 

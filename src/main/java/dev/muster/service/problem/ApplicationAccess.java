@@ -4,13 +4,14 @@ import dev.muster.access.AccessNodes;
 import dev.muster.access.token.Token;
 import dev.muster.certificate.Validity;
 import dev.muster.config.application.process.ClientProcess;
-import dev.muster.config.application.process.ContestedNames;
 import dev.muster.config.application.process.Credential;
+import dev.muster.config.application.process.ProcessMark;
 import dev.muster.config.application.process.Processes;
 import dev.muster.config.effective.EffectiveConfigs;
 import dev.muster.config.rights.ProcessAccess;
 import dev.muster.config.rights.ProcessCredentials;
 import dev.muster.service.config.denial.Denials;
+import dev.muster.service.config.denial.RefusedRegistrations;
 import dev.muster.service.config.rollout.RegisteredInstances;
 import dev.muster.store.core.State;
 import dev.muster.store.namespace.NamespaceNodes;
@@ -110,13 +111,18 @@ final class ApplicationAccess {
   private Verdict judge(
       State state, Denials denials, String name, List<ClientProcess> judged, long nowMillis) {
     var verdict = new Verdict(nowMillis);
-    for (String reason : new TreeSet<>(denials.of(judged).values())) {
+    var denied = denials.of(judged);
+    for (String reason : new TreeSet<>(denied.values())) {
       verdict.found.add(ProblemKind.APPLICATION_DENIED.at(namespace, name, reason));
     }
     if (judged.stream().anyMatch(each -> !each.isEnded() && !each.hasKnownRights())) {
       verdict.found.add(ProblemKind.ACCESS_UNKNOWN.at(namespace, name, ""));
     }
     for (ClientProcess process : judged) {
+      String refusal = RefusedRegistrations.find(state, namespace, process);
+      if (refusal != null && !denied.containsKey(process)) {
+        verdict.found.add(ProblemKind.PROCESS_UNREGISTERED.at(namespace, name, refusal));
+      }
       Credential credential = process.identity().credential();
       if (credential == null) {
         continue;
@@ -127,7 +133,7 @@ final class ApplicationAccess {
       if (process.isEnded()) {
         continue;
       }
-      String contender = ContestedNames.contender(state, namespace, process.identity());
+      String contender = ProcessMark.CONTENDER.find(state, namespace, process.identity());
       if (contender != null) {
         String detail =
             "The name %s belongs to '%s', and '%s' has used it."

@@ -48,6 +48,7 @@ public enum ProblemKind {
   SUPERSEDED("superseded", Severity.WARNING, Scope.NAMESPACE),
   NO_DEFAULT_ROLLOUT("default-rollout", Severity.ADVICE, Scope.NAMESPACE),
   APPLICATION_DENIED("applications", Severity.CRITICAL, Scope.APPLICATION),
+  PROCESS_UNREGISTERED("applications", Severity.WARNING, Scope.APPLICATION, Harm.NOW),
   ACCESS_UNKNOWN("applications", Severity.ADVICE, Scope.APPLICATION),
   CLIENT_NAME_TAKEN("applications", Severity.NOTICE, Scope.APPLICATION),
   CONFIG_BROKEN("applications", Severity.CRITICAL, Scope.APPLICATION),

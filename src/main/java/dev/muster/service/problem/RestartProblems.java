@@ -1,7 +1,7 @@
 package dev.muster.service.problem;
 
 import dev.muster.config.application.process.ClientProcess;
-import dev.muster.config.application.process.ContestedNames;
+import dev.muster.config.application.process.ProcessMark;
 import dev.muster.config.application.process.Processes;
 import dev.muster.config.effective.EffectiveConfigs;
 import dev.muster.config.history.Releases;
@@ -145,7 +145,7 @@ record RestartProblems(State state, EffectiveConfigs configs, List<Finding> susp
     Run run = row.run();
     if (run.process() == null || !run.isAlive() || run.phase() == Run.Phase.DRAINING) {
       return Optional.empty();
-    } else if (ContestedNames.contender(state, namespace, run.process().identity()) != null) {
+    } else if (ProcessMark.CONTENDER.find(state, namespace, run.process().identity()) != null) {
       return Optional.empty(); // Its restart would not be recorded, as another problem explains.
     }
     // A client that has read once and never registered may have ended long ago.

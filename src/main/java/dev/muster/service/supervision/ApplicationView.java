@@ -16,6 +16,7 @@ import dev.muster.service.Call;
 import dev.muster.service.Visibility;
 import dev.muster.service.config.VisibleApplications;
 import dev.muster.service.config.denial.Denials;
+import dev.muster.service.config.denial.RefusedRegistrations;
 import dev.muster.service.config.rollout.RegisteredInstances;
 import dev.muster.service.supervision.ApplicationService.ApplicationDetail;
 import dev.muster.service.supervision.ApplicationService.ApplicationHealth;
@@ -46,6 +47,7 @@ import org.jspecify.annotations.Nullable;
  * on a worker.
  */
 final class ApplicationView {
+  private final State state;
   private final String namespace;
   private final Map<String, Node> serviceNodes;
   private final Function<String, ServiceHealth> healthOfService;
@@ -69,6 +71,7 @@ final class ApplicationView {
   ApplicationView(
       Call call, State state, String namespace, EffectiveConfigs configs, long nowMillis) {
     this.denials = new Denials(state, namespace, configs, nowMillis);
+    this.state = state;
     this.namespace = namespace;
     this.serviceNodes = state.tree().children(NamespaceNodes.services(namespace));
     this.healthOfService =
@@ -99,8 +102,16 @@ final class ApplicationView {
     var denied =
         denials.of(rows.stream().map(ProcessStatus::process).filter(Objects::nonNull).toList());
     return rows.stream()
-        .map(row -> denied.containsKey(row.process()) ? row.with(Status.DENIED) : row)
+        .map(row ->
+            denied.containsKey(row.process()) || isUnregistered(row)
+                ? row.with(Status.DENIED)
+                : row)
         .toList();
+  }
+
+  private boolean isUnregistered(ProcessStatus row) {
+    var process = row.process();
+    return process != null && RefusedRegistrations.find(state, namespace, process) != null;
   }
 
   private String status(Application application, List<ProcessStatus> rows) {

@@ -19,7 +19,7 @@ public enum Status {
   /** It has reported that it cannot use what it is served. */
   REJECTING,
 
-  /** Its credential is no longer valid, or lacks a grant that it needs. */
+  /** Its credential is no longer valid or lacks a grant, or its registration is refused. */
   DENIED;
 
   public String text() {

@@ -6,9 +6,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.muster.access.identity.Identity.Kind;
 import dev.muster.access.token.Tokens;
 import dev.muster.certificate.Validity;
-import dev.muster.config.application.process.ContestedNames;
 import dev.muster.config.application.process.ManualProcesses;
 import dev.muster.config.application.process.ProcessIndex;
+import dev.muster.config.application.process.ProcessMark;
 import dev.muster.config.application.process.ProcessRecord;
 import dev.muster.config.application.process.ProcessRecord.Identity;
 import dev.muster.config.application.process.Reading;
@@ -97,7 +97,7 @@ class AccessProblemsTest {
   @Test
   void aRevocationAndAContestedNameShowAtOnce() {
     assertEquals(List.of(), problems());
-    ContestedNames.mark(store, "shop", process.client(), "laptop");
+    ProcessMark.CONTENDER.add(store, "shop", process.client(), "laptop");
     assertEquals(List.of("CLIENT_NAME_TAKEN till [till]"), problems());
     team.submit(List.of(new Change.Delete(Tokens.PATH.child("old"))));
     assertEquals(

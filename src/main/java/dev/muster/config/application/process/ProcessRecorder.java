@@ -129,7 +129,7 @@ public final class ProcessRecorder implements AutoCloseable {
 
   /** Returns whether a record has an attribute that a request of its process disproves. */
   private boolean needsRewrite(Node record) {
-    return ProcessRecord.isEnded(record) || ContestedNames.isOver(record, store.clock());
+    return ProcessRecord.isEnded(record) || ProcessMark.areOver(record, store.clock());
   }
 
   /**

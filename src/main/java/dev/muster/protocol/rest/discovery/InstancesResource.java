@@ -32,6 +32,7 @@ import dev.muster.service.Call;
 import dev.muster.service.Cursor;
 import dev.muster.service.RequestLimits;
 import dev.muster.service.Versioned;
+import dev.muster.service.config.denial.RefusedRegistrations;
 import dev.muster.service.discovery.CatalogService;
 import dev.muster.service.discovery.CatalogService.RegisteredInstance;
 import dev.muster.service.discovery.DrainService;
@@ -75,6 +76,7 @@ import org.jspecify.annotations.Nullable;
 public class InstancesResource {
   private final CatalogService catalog;
   private final RegistrationService registrations;
+  private final RefusedRegistrations refusals;
   private final DrainService drains;
   private final Views views;
   private final CountsHeader counts;
@@ -84,6 +86,7 @@ public class InstancesResource {
   InstancesResource(
       CatalogService catalog,
       RegistrationService registrations,
+      RefusedRegistrations refusals,
       DrainService drains,
       Views views,
       CountsHeader counts,
@@ -91,6 +94,7 @@ public class InstancesResource {
       ClusterClock clock) {
     this.catalog = catalog;
     this.registrations = registrations;
+    this.refusals = refusals;
     this.drains = drains;
     this.views = views;
     this.counts = counts;
@@ -239,8 +243,12 @@ public class InstancesResource {
       throw new MusterException(
           ErrorCode.INVALID_HEADER, "Registration does not support If-Match or If-None-Match.");
     }
-    return registrations
-        .register(call(), path.key(), body.toRegistration(context()), requester())
+    InstanceKey key = path.key();
+    return refusals
+        .track(
+            call(),
+            key.namespace(),
+            () -> registrations.register(call(), key, body.toRegistration(context()), requester()))
         .map(result -> withLease(result, result.get().ttlSeconds()));
   }
 

@@ -145,12 +145,12 @@ class ProcessesTest extends ProcessFixture {
   void aMarkOfAContestedNameOutlastsTheOwnersRequestsForAnHour() {
     read("a", "cart", "10.0.0.1", Kind.OWN, ITEM);
     var identity = processes().ofClient("a").get(0).identity();
-    ContestedNames.mark(store, "n", "a", "laptop");
+    ProcessMark.CONTENDER.add(store, "n", "a", "laptop");
     read("a", "cart", "10.0.0.1", Kind.OWN, ITEM);
-    assertEquals("laptop", ContestedNames.contender(store.local(), "n", identity));
+    assertEquals("laptop", ProcessMark.CONTENDER.find(store.local(), "n", identity));
     now += 3_600_000;
     read("a", "cart", "10.0.0.1", Kind.OWN, ITEM);
-    assertNull(ContestedNames.contender(store.local(), "n", identity));
+    assertNull(ProcessMark.CONTENDER.find(store.local(), "n", identity));
   }
 
   @Test

@@ -8,6 +8,7 @@ import static org.hamcrest.Matchers.hasItem;
 import static org.hamcrest.Matchers.not;
 import static org.hamcrest.Matchers.nullValue;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import dev.muster.cluster.Await;
 import dev.muster.protocol.rest.TokensOnly;
@@ -206,8 +207,32 @@ class ProblemsTest extends AccessFixture {
     assertEquals(List.of(), kinds(admin));
     register(till).statusCode(403);
     Await.until("the refusal is recorded", () -> kinds(admin).contains("application-denied"));
+    register(till).statusCode(403); // A client tries again every few seconds.
     grant(REGISTER);
+    awaitUnregistered("not-allowed");
+    register(till).statusCode(201);
     assertEquals(List.of(), kinds(admin));
+  }
+
+  @Test
+  void aRefusedRegistrationCountsUntilOneSucceeds() {
+    String instance = base + "/services/till/instances/1";
+    var invalid = Map.of("address", "10.0.0.1", "port", 70_000);
+    String other = tokenWithGrant("read", "/namespaces/" + namespace + "/configs/db.yml");
+    register(other).statusCode(403);
+    json(till, invalid).header("Muster-Client", "till@1").put(instance).then().statusCode(400);
+    awaitUnregistered("limit-exceeded"); // The stranger's earlier refusal has left no mark.
+
+    register(till).statusCode(201);
+    as(till).delete(instance).then().statusCode(200);
+    assertFalse(kinds(admin).contains("process-unregistered"));
+    status().body("status", not(equalTo("denied")));
+  }
+
+  private void awaitUnregistered(String code) {
+    Await.until("it is listed", () -> kinds(admin).equals(List.of("process-unregistered")));
+    as(admin).get(PROBLEMS).then().body(own() + ".summary", contains(containsString(code)));
+    status().body("status", equalTo("denied"));
   }
 
   @Test
