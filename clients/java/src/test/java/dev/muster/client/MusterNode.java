@@ -124,7 +124,7 @@ public final class MusterNode {
   }
 
   /** Changes a setting for the next start. */
-  MusterNode set(String key, String value) {
+  public MusterNode set(String key, String value) {
     settings.put(key, value);
     return this;
   }
@@ -214,7 +214,7 @@ public final class MusterNode {
     }
   }
 
-  private static Path jar() {
+  public static Path jar() {
     Path jar =
         Path.of(System.getProperty("muster.jar", "../../target/quarkus-app/quarkus-run.jar"))
             .toAbsolutePath()

@@ -25,7 +25,7 @@ public final class Planted {
   public static List<Path> in(Path directory) throws IOException {
     List<Path> found = new ArrayList<>();
     try (Stream<Path> files = Files.list(directory)) {
-      for (Path file : files.toList()) {
+      for (Path file : files.filter(Files::isRegularFile).toList()) {
         try {
           if (isIn(Files.readAllBytes(file))) {
             found.add(file);

@@ -25,12 +25,17 @@ final class SecuredShop {
 
   final MusterNode node;
   final String token;
-  private final Path ca;
+  final Path ca;
   private final TestCa.Issued identity;
   private final HttpClient http;
   private final String adminToken;
 
   SecuredShop(Path directory) throws Exception {
+    this(directory, "required");
+  }
+
+  /** Takes the setting for client certificates. With {@code none}, a token is enough. */
+  SecuredShop(Path directory, String clientCertificates) throws Exception {
     TestCa authority = new TestCa(directory);
     ca = authority.certificate();
     identity = authority.issue("catalog");
@@ -38,7 +43,8 @@ final class SecuredShop {
         HttpClient.newBuilder()
             .sslContext(new TlsFiles(ca, identity.certificate(), identity.key()).load())
             .build();
-    node = new MusterNode(directory).withMutualTls(authority).start();
+    node = new MusterNode(directory).withMutualTls(authority);
+    node.set("muster.access.client-certificates", clientCertificates).start();
     node.putAsAdmin(
         "access/roles/shop",
         """
@@ -103,11 +109,20 @@ final class SecuredShop {
     send("DELETE", "namespaces/shop/" + path, "text/plain", "");
   }
 
-  private JsonPath send(String method, String path, String type, String body) throws Exception {
+  void saveBackup(Path file) throws Exception {
+    var response = http.send(request("cluster/backup").build(), BodyHandlers.ofFile(file));
+    assertEquals(200, response.statusCode());
+  }
+
+  private HttpRequest.Builder request(String path) {
+    return HttpRequest.newBuilder(node.uri().resolve("/api/v1/" + path))
+        .timeout(Duration.ofSeconds(30))
+        .header("Authorization", "Bearer " + adminToken);
+  }
+
+  JsonPath send(String method, String path, String type, String body) throws Exception {
     HttpRequest request =
-        HttpRequest.newBuilder(node.uri().resolve("/api/v1/" + path))
-            .timeout(Duration.ofSeconds(30))
-            .header("Authorization", "Bearer " + adminToken)
+        request(path)
             .header("Content-Type", type)
             .method(method, BodyPublishers.ofString(body))
             .build();
