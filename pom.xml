@@ -476,21 +476,16 @@
         <artifactId>maven-compiler-plugin</artifactId>
         <configuration>
           <proc>none</proc>
-          <testExcludes>
-            <exclude>dev/muster/client/*.java</exclude>
-            <exclude>dev/muster/client/internal/cache/**</exclude>
-            <exclude>dev/muster/client/internal/framework/**</exclude>
-          </testExcludes>
         </configuration>
       </plugin>
       <plugin>
-        <!-- The benchmarks' simulated clients reconnect with the Java client's own transport package. -->
+        <!-- The commands run, sync and lock are built on the Java client. -->
         <groupId>org.codehaus.mojo</groupId>
         <artifactId>build-helper-maven-plugin</artifactId>
         <executions>
           <execution>
             <goals>
-              <goal>add-test-source</goal>
+              <goal>add-source</goal>
             </goals>
             <configuration>
               <sources>

@@ -3,8 +3,9 @@ package dev.muster.cli.api;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.muster.certificate.Certificates;
+import dev.muster.client.internal.transport.TlsFiles;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.ConnectException;
@@ -18,7 +19,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.function.Supplier;
 import javax.net.ssl.SSLContext;
-import javax.net.ssl.TrustManager;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -30,6 +30,8 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ApiClient implements LazyMapper {
   public static final String WRONG_CLUSTER = "wrong-cluster";
+
+  static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(3);
 
   private final List<URI> servers;
   private final Supplier<@Nullable String> token;
@@ -55,7 +57,7 @@ public final class ApiClient implements LazyMapper {
     this.token = token;
     boolean isPlain = servers.stream().allMatch(server -> "http".equals(server.getScheme()));
     this.http =
-        isPlain && caFile == null ? builder().sslContext(trustingNobody()).build() : client(caFile);
+        isPlain && caFile == null ? builder().sslContext(TlsFiles.trustingNobody()).build() : client(caFile);
   }
 
   public static HttpClient client(@Nullable Path caFile) {
@@ -65,18 +67,7 @@ public final class ApiClient implements LazyMapper {
   private static HttpClient.Builder builder() {
     return HttpClient.newBuilder()
         .version(HttpClient.Version.HTTP_1_1)
-        .connectTimeout(Duration.ofSeconds(3));
-  }
-
-  /** Without a context, even a client for plain HTTP would parse all of the JVM's CAs. */
-  private static SSLContext trustingNobody() {
-    try {
-      SSLContext context = SSLContext.getInstance("TLS");
-      context.init(null, new TrustManager[0], null);
-      return context;
-    } catch (GeneralSecurityException e) {
-      throw new IllegalStateException("Every JVM has TLS.", e);
-    }
+        .connectTimeout(CONNECT_TIMEOUT);
   }
 
   /** Returns the identity of the cluster, or an empty string if no response has had one. */
@@ -107,6 +98,15 @@ public final class ApiClient implements LazyMapper {
       throw new CliException(
           "The response from %s (HTTP %d) is not valid JSON."
               .formatted(response.uri(), response.statusCode()));
+    }
+  }
+
+  /** Parses JSON that the Java client has received. */
+  public static JsonNode json(byte[] content) {
+    try {
+      return JsonTrees.read(new ByteArrayInputStream(content));
+    } catch (IOException e) {
+      throw new CliException("The response is not valid JSON.");
     }
   }
 
@@ -192,7 +192,7 @@ public final class ApiClient implements LazyMapper {
           response.headers().firstValue("Muster-Cluster").ifPresent(identity -> cluster = identity);
         }
         if (response.statusCode() >= 300 && response.statusCode() != 304) {
-          failure = withQuorumAdvice(error(response), server, request);
+          failure = error(response).withQuorumAdvice(server.toString(), request.hasChosenConsistency());
         } else if (request.isIdlePoll(response.statusCode())
             && response.headers().firstValue("Muster-Cut-Off").isPresent()) {
           response.body().close();
@@ -211,7 +211,7 @@ public final class ApiClient implements LazyMapper {
                     + " in time. Check --url or MUSTER_URL, and the server's load.");
       } catch (ConnectException e) {
         repeatable = true;
-        failure = new CliException("Cannot connect to " + server + ". Check --url or MUSTER_URL.");
+        failure = new CliException(TlsDiagnosis.explain(server, e));
       } catch (IOException e) {
         failure = new CliException(TlsDiagnosis.explain(server, e));
       } catch (InterruptedException e) {
@@ -236,20 +236,6 @@ public final class ApiClient implements LazyMapper {
         throw failure.isTransient() && noQuorum != null ? noQuorum : failure;
       }
     }
-  }
-
-  /** Replaces the server's advice for a read without a quorum, which names a query parameter. */
-  private static CliException withQuorumAdvice(
-      CliException failure, URI server, ApiRequest request) {
-    if (!failure.hasCode("unavailable")
-        || !String.valueOf(failure.getMessage()).contains("consistency=local")) {
-      return failure;
-    }
-    String detail =
-        server
-            + " cannot reach a quorum, so its data may be out of date."
-            + (request.hasChosenConsistency() ? " To read it anyway, add --local." : "");
-    return new CliException(failure.problem().<ObjectNode>deepCopy().put("detail", detail));
   }
 
   private static CliException error(HttpResponse<InputStream> response) throws IOException {

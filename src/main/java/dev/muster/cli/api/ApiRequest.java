@@ -150,7 +150,7 @@ public final class ApiRequest {
 
   /** Returns whether a response means that this long poll has ended without news. */
   boolean isIdlePoll(int status) {
-    return waits && (status == 304 || target.toString().equals("/api/v1/poll"));
+    return waits && status == 304;
   }
 
   HttpRequest toHttpRequest(URI server, boolean prefersLocal) {

@@ -1,13 +1,20 @@
 package dev.muster.cli.api;
 
+import dev.muster.client.Muster;
+import dev.muster.client.MusterBuilder;
+import dev.muster.client.internal.Log;
+import dev.muster.client.internal.agent.Agent;
 import dev.muster.file.TextFiles;
 import dev.muster.format.edit.EnvText;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
@@ -73,6 +80,29 @@ public final class ConnectionOptions {
     ApiClient api = new ApiClient(servers(), this::currentToken, caFile(), local);
     api.trail = trail;
     return api;
+  }
+
+  /**
+   * Opens the Java client, for a command that acts for a program.
+   *
+   * @param name the client's name, or null for a unique one
+   * @param log gets the client's messages
+   */
+  public Agent openAgent(@Nullable String name, List<String> labels, Consumer<String> log)
+      throws IOException {
+    Log.redirect(log);
+    MusterBuilder builder =
+        Muster.builder()
+            .namespace(namespace())
+            .connectTimeout(ApiClient.CONNECT_TIMEOUT)
+            .requestTimeout(Duration.ofSeconds(10));
+    servers().forEach(builder::server);
+    Optional.ofNullable(name).ifPresent(builder::clientName);
+    Optional.ofNullable(caFile()).ifPresent(builder::caCertificates);
+    if (token().isPresent()) {
+      builder.token(() -> Objects.toString(currentToken(), ""));
+    }
+    return builder.buildAgent(String.join(",", labels), local);
   }
 
   /** Returns what the opened clients have sent. */

@@ -2,6 +2,7 @@ package dev.muster.cli.api;
 
 import java.io.EOFException;
 import java.io.IOException;
+import java.net.ConnectException;
 import java.net.ProtocolException;
 import java.net.SocketException;
 import java.net.URI;
@@ -29,10 +30,13 @@ final class TlsDiagnosis {
 
   private TlsDiagnosis() {}
 
-  /** Returns the message for a request that has failed after its connection was accepted. */
+  /** Returns the message for a request that has got no response. */
   static String explain(URI server, IOException failure) {
     List<Throwable> chain =
         Stream.<Throwable>iterate(failure, Objects::nonNull, Throwable::getCause).toList();
+    if (has(chain, ConnectException.class)) {
+      return "Cannot connect to " + server + ". Check --url or MUSTER_URL.";
+    }
     if (has(chain, CertificateExpiredException.class)
         || has(chain, CertificateNotYetValidException.class)) {
       return "The certificate of %s has expired or is not valid yet. Renew it, or correct this host's clock."

@@ -6,11 +6,17 @@ import dev.muster.cli.api.ExitCodes;
 import dev.muster.cli.output.Terminal;
 import dev.muster.cli.process.ChildProcess;
 import dev.muster.cli.process.OrphanGuard;
+import dev.muster.client.Held;
+import dev.muster.client.Lock;
+import dev.muster.client.MusterException;
+import dev.muster.client.internal.agent.Agent;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -45,6 +51,7 @@ public final class LockCommand implements Callable<Integer> {
   private final Terminal terminal;
   private @Nullable ChildProcess child;
   private @Nullable OrphanGuard guard;
+  private volatile @Nullable Held held;
   private boolean finished;
 
   public LockCommand(ConnectionOptions connection, Terminal terminal) {
@@ -54,28 +61,42 @@ public final class LockCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws IOException, InterruptedException {
-
-    LockLease lease = new LockLease(connection, lock, Duration.ofSeconds(ttlSeconds));
-    Runtime.getRuntime().addShutdownHook(new Thread(() -> finish(lease)));
+    if (lock.contains(",")) {
+      throw new CliException("Name a single lock, without commas.");
+    }
+    Agent agent = connection.openAgent(null, List.of(), line -> terminal.note("muster: " + line));
+    Runtime.getRuntime().addShutdownHook(new Thread(() -> finish(agent)));
     try {
-      if (lease.acquire(waitSeconds)) {
-        return run(lease);
+      Lock wanted = agent.client().openSession(Duration.ofSeconds(ttlSeconds)).lock(lock);
+      Optional<Held> granted =
+          waitSeconds > 0 ? wanted.acquire(Duration.ofSeconds(waitSeconds)) : wanted.tryAcquire();
+      if (granted.isPresent()) {
+        held = granted.get();
+        return run(agent, granted.get());
       }
       terminal.note("Lock '" + lock + "' is held by another session.");
       return ExitCodes.CHECK_FAILED;
     } finally {
-      finish(lease);
+      finish(agent);
     }
   }
 
-  private int run(LockLease lease) throws IOException, InterruptedException {
-
+  private int run(Agent agent, Held granted) throws IOException, InterruptedException {
+    BooleanSupplier isValid;
+    try {
+      isValid = agent.monitor(granted);
+    } catch (MusterException e) {
+      throw new CliException(
+          "Cannot confirm lock '"
+              + lock
+              + "'. The token needs the lock and read permissions, and the cluster needs a quorum.");
+    }
     ProcessBuilder builder = new ProcessBuilder(command);
-    builder.environment().put("MUSTER_FENCING_TOKEN", Long.toString(lease.token()));
-    builder.environment().put("MUSTER_FENCING_CLUSTER", lease.cluster());
+    builder.environment().put("MUSTER_FENCING_TOKEN", Long.toString(granted.token()));
+    builder.environment().put("MUSTER_FENCING_CLUSTER", granted.fence().cluster());
     ChildProcess process = start(builder);
     while (!process.awaitExit(Duration.ofMillis(100))) {
-      if (!lease.isValid()) {
+      if (!isValid.getAsBoolean()) {
         throw new CliException("Lost lock '" + lock + "'. The command was stopped.");
       }
     }
@@ -93,7 +114,7 @@ public final class LockCommand implements Callable<Integer> {
   }
 
   /** Stops the command before it releases the lock. Also runs on Ctrl-C and SIGTERM. */
-  private synchronized void finish(LockLease lease) {
+  private synchronized void finish(Agent agent) {
     if (finished) {
       return;
     }
@@ -105,6 +126,11 @@ public final class LockCommand implements Callable<Integer> {
     if (guard != null) {
       guard.close();
     }
-    lease.close();
+    // Closing a session that still holds the lock would start the lock delay.
+    try (agent) {
+      Optional.ofNullable(held).ifPresent(Held::release);
+    } catch (MusterException ignored) {
+      // The claim is gone already, or will expire with the session.
+    }
   }
 }

@@ -1,4 +1,4 @@
-/** {@code muster lock}, and the lease that holds a lock. */
+/** {@code muster lock}. */
 @NullMarked
 package dev.muster.cli.lock;
 

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.muster.cli.api.ApiClient;
 import dev.muster.cli.api.CliException;
+import dev.muster.client.internal.agent.Agent;
 import dev.muster.format.Property;
 import dev.muster.format.Property.ValueKind;
 import java.io.InputStream;
@@ -19,7 +20,7 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** An application's effective configuration, as a server has sent it. */
-public record EffectiveResponse(JsonNode body, String etag, String cluster, boolean isCanary) {
+public record EffectiveResponse(JsonNode body, String cluster, boolean isCanary) {
   /** Reads a response. Fails if the server has withheld a secret. */
   public static EffectiveResponse of(HttpResponse<InputStream> response) {
     JsonNode configuration = ApiClient.json(response);
@@ -35,9 +36,13 @@ public record EffectiveResponse(JsonNode body, String etag, String cluster, bool
 
     return new EffectiveResponse(
         configuration,
-        ApiClient.etag(response),
         response.headers().firstValue("Muster-Cluster").orElse(""),
         response.headers().firstValue("Muster-Rollout").isPresent());
+  }
+
+  public static EffectiveResponse of(Agent.Effective version) {
+    return new EffectiveResponse(
+        ApiClient.json(version.json().content()), version.json().cluster(), version.isCanary());
   }
 
   /** Returns the revision of each item, from the lowest precedence to the highest. */

@@ -1,11 +1,14 @@
 package dev.muster.cli.reader;
 
-import dev.muster.cli.api.ApiRequest;
 import dev.muster.cli.api.CliException;
-import dev.muster.cli.api.ConnectionOptions;
+import dev.muster.client.internal.agent.Agent;
+import dev.muster.client.internal.agent.Feed;
 import dev.muster.format.edit.EnvText;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
@@ -33,19 +36,22 @@ public final class ReaderOptions {
     return EnvText.requirePrefix(envPrefix, rule -> new CliException("--env-prefix " + rule + "."));
   }
 
-  /** Adds the headers by which rollouts select a client. */
-  public ApiRequest identify(ApiRequest request, String client) {
-    return request.header("Muster-Client", client).header("Muster-Labels", joinedLabels());
+  /**
+   * Follows an application's effective configuration.
+   *
+   * @param resolves whether the server resolves references, and so fails a canary with a cycle
+   */
+  public Feed<Agent.Effective> effective(
+      Agent agent, String app, List<String> envFiles, boolean resolves) {
+    return agent.effective(
+        app,
+        Map.of(
+            "profile", Objects.toString(profile, ""),
+            "envFiles", String.join(",", envFiles),
+            "resolve", Boolean.toString(resolves)));
   }
 
-  /** Starts a request for an application's effective configuration. */
-  public ApiRequest effective(ConnectionOptions connection, String app, String client) {
-    return identify(connection.request("GET", "effective", app), client)
-        .param("profile", profile)
-        .param("labels", joinedLabels());
-  }
-
-  private @Nullable String joinedLabels() {
-    return labels.isEmpty() ? null : String.join(",", labels);
+  List<String> profiles() {
+    return profile == null ? List.of() : Stream.of(profile.split(",", -1)).map(String::strip).toList();
   }
 }

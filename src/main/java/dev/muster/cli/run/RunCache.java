@@ -199,7 +199,7 @@ final class RunCache {
   }
 
   private static EffectiveResponse response(JsonNode saved) {
-    return new EffectiveResponse(saved.path("body"), "", saved.path("cluster").asText(), false);
+    return new EffectiveResponse(saved.path("body"), saved.path("cluster").asText(), false);
   }
 
   private static JsonNode readOrMissing(Path file) throws IOException {

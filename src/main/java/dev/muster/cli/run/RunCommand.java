@@ -1,11 +1,10 @@
 package dev.muster.cli.run;
 
-import dev.muster.cli.api.ApiClient;
-import dev.muster.cli.api.ApiRequest;
 import dev.muster.cli.api.CliException;
 import dev.muster.cli.api.ConnectionOptions;
 import dev.muster.cli.output.Terminal;
 import dev.muster.cli.reader.ApplicationTypo;
+import dev.muster.client.MusterException;
 import dev.muster.concurrent.ExponentialBackoff;
 import dev.muster.config.effective.layer.LayerName;
 import java.io.IOException;
@@ -46,7 +45,6 @@ public final class RunCommand implements Callable<Integer> {
   @Override
   public Integer call() throws IOException, InterruptedException {
     options.validate();
-    ApiClient api = connection.open();
     RunCache cache = new RunCache(connection, options, terminal);
     proven =
         cache
@@ -57,11 +55,12 @@ public final class RunCommand implements Callable<Integer> {
     try (var signals = new RunSignals(options.forwardsSighup, terminal)) {
       OptionalInt exitCode = OptionalInt.empty();
       for (boolean isSuccessor = false; exitCode.isEmpty(); isSuccessor = true) {
-        RunClient client = new RunClient(api, connection, options, terminal);
-        if (!isSuccessor) {
-          checkPort(client, signals);
+        try (var client = new RunClient(connection, options, terminal)) {
+          if (!isSuccessor) {
+            checkPort(client, signals);
+          }
+          exitCode = runOnce(client, read(client, isSuccessor), cache, signals);
         }
-        exitCode = runOnce(client, read(client, isSuccessor), cache, signals);
       }
       return exitCode.getAsInt();
     }
@@ -96,14 +95,14 @@ public final class RunCommand implements Callable<Integer> {
     for (int attempt = 0; ; attempt++) {
       try {
         // A node without a quorum can still serve its last state.
-        ApiRequest request = client.effective();
-        RunValues values = client.read(attempt == 0 ? request.linearizable() : request.local());
+        RunValues values = client.read(attempt > 0);
         if (!isSuccessor) {
           ApplicationTypo.check(
-              client.api, connection, options.app, values.response().revisions().keySet());
+              client.agent, options.app, options.reader, values.response().revisions().keySet());
         }
         return values;
-      } catch (CliException e) {
+      } catch (CliException | MusterException failure) {
+        CliException e = CliException.of(failure);
         boolean isOutage = e.isTransient() || e.hasStatus(500);
         // An election must not turn a permitted restart into one on the old values.
         boolean triesAgain = isSuccessor && isOutage && attempt == 0;
@@ -137,7 +136,7 @@ public final class RunCommand implements Callable<Integer> {
           new RunProcess(client, watch, hasFallback, ran -> remember(client, cache, ran))
               .run(signals);
     } finally {
-      client.close();
+      client.stopJobs();
       client.attempt(PROTECTION, protection);
     }
     RunFailure failure = outcome.failure();
@@ -187,8 +186,7 @@ public final class RunCommand implements Callable<Integer> {
   }
 
   private void reportFailure(RunClient client, RunValues values, RunFailure failure) {
-    client.attempt(
-        "report", () -> client.report(values, RunReport.ofFailure(values, proven, failure)));
+    client.report(values, RunReport.ofFailure(values, proven, failure));
   }
 
   /** A canary stays out of the cache, where it would outlast its rollout and reach other copies. */

@@ -1,5 +1,7 @@
 package dev.muster.cli.run;
 
+import dev.muster.client.internal.agent.Verdict;
+
 /**
  * How a program has failed on its values.
  *
@@ -11,5 +13,9 @@ record RunFailure(String reason, boolean isFailedStart) {
 
   static RunFailure ofStart(String detail) {
     return new RunFailure("The application failed to start: " + detail, true);
+  }
+
+  Verdict verdict() {
+    return isFailedStart ? Verdict.failedStart(reason) : Verdict.failed(reason);
   }
 }

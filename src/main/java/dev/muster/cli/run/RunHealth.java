@@ -1,10 +1,10 @@
 package dev.muster.cli.run;
 
+import dev.muster.cli.api.CliException;
+import dev.muster.client.internal.framework.LocalAddress;
 import java.io.IOException;
 import java.io.InputStream;
-import java.net.DatagramSocket;
 import java.net.HttpURLConnection;
-import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Proxy;
 import java.net.Socket;
@@ -42,28 +42,18 @@ final class RunHealth {
   }
 
   /** Returns the address at which callers reach the program. */
-  String address() throws IOException {
+  String address() {
     String known = address;
     if (known == null) {
-      known = addressFacingMuster();
+      known =
+          LocalAddress.facing(client.connection.servers())
+              .filter(local -> !local.isAnyLocalAddress())
+              .map(LocalAddress::text)
+              .orElseThrow(
+                  () -> new CliException("no address of this host faces Muster; set --address"));
       address = known;
     }
     return known;
-  }
-
-  private String addressFacingMuster() throws IOException {
-    for (URI server : client.connection.servers()) {
-      // Connecting a UDP socket selects a route and sends nothing, so the port is irrelevant.
-      try (DatagramSocket socket = new DatagramSocket()) {
-        socket.connect(new InetSocketAddress(InetAddress.getByName(server.getHost()), 1));
-        if (!socket.getLocalAddress().isAnyLocalAddress()) {
-          return socket.getLocalAddress().getHostAddress().replaceFirst("%.*", "");
-        }
-      } catch (IOException noRoute) {
-        // Try the next server.
-      }
-    }
-    throw new IOException("no address of this host faces Muster; set --address");
   }
 
   /**
@@ -107,12 +97,12 @@ final class RunHealth {
         Thread.sleep(UNCHECKED_START_MILLIS);
       }
       return null;
-    } catch (IOException | IllegalArgumentException e) {
+    } catch (IOException | CliException | IllegalArgumentException e) {
       return "The health check of " + target + " failed: " + e.getMessage() + ".";
     }
   }
 
-  String authority() throws IOException {
+  private String authority() {
     String host = address();
     return (host.contains(":") ? "[" + host + "]" : host) + ":" + client.options.port;
   }

@@ -3,6 +3,7 @@ package dev.muster.cli.run;
 import dev.muster.cli.api.CliException;
 import dev.muster.cli.process.ChildProcess;
 import dev.muster.cli.reader.ReaderOptions;
+import dev.muster.client.internal.cache.CacheHome;
 import dev.muster.discovery.DiscoveryLimits;
 import dev.muster.discovery.instance.Instance;
 import dev.muster.error.MusterException;
@@ -116,20 +117,14 @@ final class RunOptions {
   @Option(
       names = "--cache-dir",
       paramLabel = "DIR",
-      description = "Keeps the last values that ran. Default: ~/.cache/muster/run.")
-  Path cacheDirectory = Path.of(home(), ".cache", "muster", "run");
+      description = "Keeps the last values that ran. Default: muster/run in XDG_CACHE_HOME or ~/.cache.")
+  Path cacheDirectory = CacheHome.directory("run");
 
   @Option(
       names = "--cache-key-file",
       paramLabel = "FILE",
       description = "At least 16 random bytes that encrypt cached secrets. Default: the token.")
   @Nullable Path cacheKeyFile;
-
-  /** Java gives "?" as the home of a user ID without an account or {@code HOME}. */
-  private static String home() {
-    String home = System.getProperty("user.home");
-    return home.equals("?") ? "/" : home;
-  }
 
   void validate() {
     reader.validEnvPrefix();

@@ -2,6 +2,7 @@ package dev.muster.cli.run;
 
 import dev.muster.cli.process.ChildProcess;
 import dev.muster.cli.process.StopSignal;
+import dev.muster.client.RestartOptions;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
@@ -26,7 +27,7 @@ final class RunProcess {
   private final RunWatch watch;
   private final RunHealth health;
   private final RunInstance instance;
-  private final RunConsent consent;
+  private final RunRestart restart;
   private final StopSignal signal = new StopSignal();
   private final Consumer<RunValues> onProven;
   private boolean isOnProbation;
@@ -53,8 +54,7 @@ final class RunProcess {
     this.watch = watch;
     this.health = new RunHealth(client);
     this.instance = new RunInstance(client, health);
-    this.consent = new RunConsent(client, watch, health, instance);
-
+    this.restart = new RunRestart(client, watch, health, instance);
     this.isOnProbation = isOnProbation;
     this.onProven = onProven;
   }
@@ -71,6 +71,9 @@ final class RunProcess {
       exitCode = outcome.exitCode;
       return outcome;
     } finally {
+      if (signal.isReceived()) {
+        client.close();
+      }
       signal.release(exitCode);
     }
   }
@@ -80,7 +83,7 @@ final class RunProcess {
     builder.environment().keySet().removeIf(name -> !options.passesOn(name));
     builder.environment().putAll(watch.running.variables());
     // A program that talks to Muster under this name is one process with its wrapper.
-    builder.environment().put("MUSTER_RUN_CLIENT", client.name);
+    builder.environment().put("MUSTER_RUN_CLIENT", client.agent.client().clientName());
     ChildProcess child;
     try {
       child = signals.start(builder);
@@ -88,23 +91,29 @@ final class RunProcess {
       return new Outcome(1, false, RunFailure.ofStart(e.getMessage() + "."));
     }
     RunFailure failure;
+    Runnable endConsent = options.restarts ? allowRestarts() : () -> {};
     try {
       watch.start();
       health.start();
       instance.start();
-      consent.start();
       failure = supervise(child);
-      if (signal.isReceived() && child.isAlive()) {
-        instance.leave(child::isAlive);
-        child.awaitExit(client.terminal.isAttended() ? CTRL_C_GRACE : Duration.ZERO);
-      }
     } finally {
-      client.close();
-      instance.deregister();
+      endConsent.run();
+      client.stopJobs();
+      instance.stop(signal.isReceived() && child.isAlive());
+      if (signal.isReceived() && client.terminal.isAttended()) {
+        child.awaitExit(CTRL_C_GRACE);
+      }
       Duration timeout = Duration.ofSeconds(options.stopSeconds);
       child.stop(timeout, timeout.dividedBy(2));
     }
-    return new Outcome(child.exitCode(), consent.isCommitted(), failure);
+    return new Outcome(child.exitCode(), restart.isCommitted(), failure);
+  }
+
+  private Runnable allowRestarts() {
+    var terms =
+        new RestartOptions(options.restartsSingle, Duration.ZERO, RestartOptions.DEFAULT.timeout());
+    return client.agent.allowRestarts(options.app, terms, restart);
   }
 
   /**
@@ -119,7 +128,7 @@ final class RunProcess {
         child.trackDescendants();
       }
       String unhealthy = health.failure();
-      if (signal.isReceived() || consent.isCommitted()) {
+      if (signal.isReceived() || restart.isCommitted()) {
         return null;
       } else if (unhealthy == null) {
         markHealthy(child, Duration.ofNanos(System.nanoTime() - unhealthyNanos));

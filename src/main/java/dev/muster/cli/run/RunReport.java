@@ -1,75 +1,51 @@
 package dev.muster.cli.run;
 
-import com.fasterxml.jackson.annotation.JsonInclude;
-import java.util.ArrayList;
+import dev.muster.client.internal.agent.Verdict;
+import java.util.Collection;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** What a program has made of one item. The fields are those of the REST API. */
-record RunReport(
-    String name,
-    long revision,
-    @Nullable String failed,
-    @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean failedStart,
-    boolean restart,
-    boolean overridden,
-    List<String> restartKeys,
-    List<String> overriddenKeys) {
-  /** More than a server stores. */
-  private static final int KEYS_MAX = 100;
+/** Decides what a program has made of each item. */
+final class RunReport {
+  private RunReport() {}
 
   /** Reports a failure on the items that differ from a version that ran, or else on all items. */
-  static List<RunReport> ofFailure(RunValues failed, @Nullable RunValues good, RunFailure failure) {
-    Map<String, Long> revisions = failed.response().revisions();
-    if (good != null && !failed.hasVariablesOf(good)) {
-      revisions.keySet().retainAll(suspects(good, failed));
-    }
-    return revisions.entrySet().stream()
-        .map(item ->
-            new RunReport(
-                item.getKey(),
-                item.getValue(),
-                failure.reason(),
-                failure.isFailedStart(),
-                false,
-                false,
-                List.of(),
-                List.of()))
-        .toList();
+  static Map<String, Verdict> ofFailure(
+      RunValues failed, @Nullable RunValues good, RunFailure failure) {
+    Collection<String> items =
+        good != null && !failed.hasVariablesOf(good)
+            ? suspects(good, failed)
+            : failed.response().revisions().keySet();
+    return items.stream().collect(Collectors.toMap(item -> item, _ -> failure.verdict()));
   }
 
   /** Reports on each served item, for a program that has started with the running values. */
-  static List<RunReport> of(RunValues running, RunValues served) {
+  static Map<String, Verdict> of(RunValues running, RunValues served) {
     List<String> suspects = suspects(running, served);
     Set<String> names = new TreeSet<>(running.keys().keySet());
     names.addAll(served.keys().keySet());
     List<Use> uses = names.stream().map(name -> use(name, running, served, suspects)).toList();
-    List<RunReport> reports = new ArrayList<>();
-    served
-        .response()
-        .revisions()
-        .forEach((item, revision) -> {
-          List<Use> own = uses.stream().filter(use -> use.items.contains(item)).toList();
-          List<Use> pending =
-              own.stream().filter(use -> use.isChanged && !use.isOverridden).toList();
-          List<Use> overridden = own.stream().filter(Use::isOverridden).toList();
-          reports.add(
-              new RunReport(
-                  item,
-                  revision,
-                  null,
-                  false,
-                  !pending.isEmpty(),
-                  overridden.stream().anyMatch(Use::isChanged),
-                  names(pending),
-                  names(overridden)));
-        });
-    return reports;
+    Map<String, Verdict> verdicts = new HashMap<>();
+    for (String item : served.response().revisions().keySet()) {
+      List<Use> own = uses.stream().filter(use -> use.items.contains(item)).toList();
+      List<Use> pending = own.stream().filter(use -> use.isChanged && !use.isOverridden).toList();
+      List<Use> overridden = own.stream().filter(Use::isOverridden).toList();
+      verdicts.put(
+          item,
+          Verdict.valid(
+              !pending.isEmpty(),
+              overridden.stream().anyMatch(Use::isChanged),
+              names(pending),
+              names(overridden)));
+    }
+    return verdicts;
   }
 
   /** A key, and the items whose reports cover it. */
@@ -112,7 +88,6 @@ record RunReport(
         .filter(use -> !use.isSecret)
         .map(Use::key)
         .sorted()
-        .limit(KEYS_MAX)
         .toList();
   }
 }

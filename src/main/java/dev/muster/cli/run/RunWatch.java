@@ -1,17 +1,13 @@
 package dev.muster.cli.run;
 
-import dev.muster.cli.api.CliException;
-import java.io.IOException;
-import java.util.LinkedHashMap;
-import java.util.List;
+import dev.muster.client.internal.agent.Verdict;
 import java.util.Map;
 import java.util.Objects;
-import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /** Follows the configuration that a running program is served, and reports what it uses. */
 final class RunWatch {
-  /** The cause may name the keys of a secret item, so it is not part of the report. */
   private final RunClient client;
 
   final RunValues running;
@@ -29,9 +25,6 @@ final class RunWatch {
   private volatile boolean losesKeys;
   private volatile long updatedNanos = System.nanoTime();
 
-  /** Whether the reports may have changed since they were last sent. */
-  private final AtomicBoolean needsReport = new AtomicBoolean(true);
-
   /** Only the polling thread uses it. */
   private boolean needsRead;
 
@@ -45,12 +38,14 @@ final class RunWatch {
     this.inUse = running;
     this.served = served;
     this.failure = failure;
+    this.needsRead = served == null;
     this.losesKeys = served != null && served.losesKeysOf(running);
   }
 
   void start() {
+    client.configuration.confirm();
     client.repeat("read the configuration", this::poll);
-    client.repeat("report", this::report);
+    report();
   }
 
   RunValues latest() {
@@ -62,8 +57,10 @@ final class RunWatch {
   }
 
   /** Returns the time since the latest version arrived, or 0 unless the program runs its values. */
-  long settledNanos() {
-    return running.hasVariablesOf(served) ? System.nanoTime() - updatedNanos : 0;
+  long settledMillis() {
+    return running.hasVariablesOf(served)
+        ? TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - updatedNanos)
+        : 0;
   }
 
   boolean losesKeys() {
@@ -73,10 +70,10 @@ final class RunWatch {
   /** Notes that the program has started, however late. */
   synchronized void markUp() {
     isUp = true;
-    needsReport.set(true);
     if (running.hasVariablesOf(served)) {
       failure = null;
     }
+    report();
   }
 
   /**
@@ -85,24 +82,16 @@ final class RunWatch {
    */
   synchronized void markOverdue(RunFailure overdue) {
     failure = running.hasVariablesOf(served) ? overdue : null;
-    needsReport.set(true);
+    report();
   }
 
-  private void poll() throws IOException {
-    RunValues known = served;
-    if (needsRead || known == null || !known.response().cluster().equals(client.api.cluster())) {
-      // An unconditional read would count as a start, and could take a canary's seat.
-      update(client.read(client.effective().linearizable().header("If-None-Match", "\"0\"")));
+  private void poll() throws InterruptedException {
+    if (needsRead) {
+      update(client.read(false));
       needsRead = false;
     } else {
       needsRead = true; // After an error, the server may have replaced a report.
-      try {
-        needsRead = client.api.isModified(client.effective().waiting(30), known.response().etag());
-      } catch (CliException failure) {
-        // Only the ETag keeps a namespace that is created again from sending an empty version.
-        needsRead = !failure.lacksNamespace();
-        throw failure;
-      }
+      needsRead = client.agent.awaitChange(client.configuration.poll());
     }
   }
 
@@ -121,30 +110,21 @@ final class RunWatch {
     }
     served = next;
     updatedNanos = System.nanoTime();
-    needsReport.set(true);
+    report();
   }
 
-  private void report() {
-    RunValues values = needsReport.getAndSet(false) ? served : null;
-    try {
-      if (values != null) {
-        client.report(values, reportsOn(values));
-      }
-    } catch (CliException e) {
-      needsReport.set(true);
-      throw e;
+  private synchronized void report() {
+    RunValues values = served;
+    if (values == null) {
+      return;
     }
-  }
-
-  private synchronized List<RunReport> reportsOn(RunValues values) {
-    Map<String, RunReport> byItem = new LinkedHashMap<>();
-    RunReport.of(running, values).stream()
-        .filter(each -> isUp || each.restart())
-        .forEach(each -> byItem.put(each.name(), each));
+    Map<String, Verdict> verdicts = RunReport.of(running, values);
+    verdicts.values().removeIf(verdict -> !isUp && !verdict.needsRestart());
+    // A problem may name the keys of a secret item, so it is not part of the report.
     RunFailure reported = values.problem() == null ? failure : RunFailure.UNUSABLE;
     if (reported != null) {
-      RunReport.ofFailure(values, inUse, reported).forEach(each -> byItem.put(each.name(), each));
+      verdicts.putAll(RunReport.ofFailure(values, inUse, reported));
     }
-    return List.copyOf(byItem.values());
+    client.report(values, verdicts);
   }
 }

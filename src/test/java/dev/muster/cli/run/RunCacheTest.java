@@ -58,7 +58,6 @@ class RunCacheTest {
              "properties": [{"key": "password", "value": "%s", "item": "db.yaml"}]}\
             """
                 .formatted(isSecret, PASSWORD)),
-        "",
         "east",
         false);
   }

@@ -318,6 +318,12 @@ final class CallExecutor {
       if (!HttpTransport.isUnsent(failure)) {
         onUnknownOutcome();
       }
+      if (call.isRead()
+          && call.category() == Call.Category.LEADER
+          && lastFailure != null
+          && lastFailure.status() != 0) {
+        return; // A node that says it has no quorum explains more than one that is down.
+      }
       lastFailure =
           new MusterException(
               MusterException.UNAVAILABLE,

@@ -1,5 +1,7 @@
 package dev.muster.client;
 
+import dev.muster.client.internal.Log;
+import dev.muster.client.internal.agent.Verdict;
 import dev.muster.client.internal.codec.Json;
 import dev.muster.client.internal.codec.Texts;
 import dev.muster.client.internal.transport.ApiPaths;
@@ -27,7 +29,7 @@ import org.jspecify.annotations.Nullable;
  * a rollout. Unacknowledged reports are retried. Thread-safe.
  */
 final class ConfigReports {
-  private static final Logger LOG = System.getLogger(ConfigReports.class.getName());
+  private static final Logger LOG = new Log(ConfigReports.class);
 
   /** The codes of rejections that end by themselves: a rate limit, and an unfinished upgrade. */
   private static final Set<String> TEMPORARY = Set.of("too-many-requests", "inapplicable-change");
@@ -96,6 +98,10 @@ final class ConfigReports {
   /** Forgets the last report sent for an item, so that an identical one is sent again. */
   synchronized void invalidate(String item) {
     sent.remove(item);
+  }
+
+  synchronized void invalidateAll() {
+    sent.clear();
   }
 
   /**

@@ -5,6 +5,9 @@ import dev.muster.client.internal.codec.Texts;
 import dev.muster.client.internal.transport.ApiPaths;
 import dev.muster.client.internal.transport.Call;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 
 /** Encodes and sends the requests of a {@link RestartConsent}. */
 final class ConsentRequests implements RestartConsent.Server {
@@ -12,7 +15,9 @@ final class ConsentRequests implements RestartConsent.Server {
   private static final int CHECK_OUTPUT_CHARS_MAX = 256;
 
   private final Muster.ClientContext context;
-  private final EffectiveWatcher watcher;
+  private final String app;
+  private final Supplier<RestartFacts> restartFacts;
+  private final LongSupplier unchangedMillis;
   private final SessionManager sessions;
   private final RestartHandler handler;
 
@@ -22,21 +27,33 @@ final class ConsentRequests implements RestartConsent.Server {
   /** Whether the response to the latest request said so. */
   private volatile boolean mayBeQuiet;
 
+  private BooleanSupplier canRestart = () -> true;
+
   ConsentRequests(
       Muster.ClientContext context,
-      EffectiveWatcher watcher,
+      String app,
+      Supplier<RestartFacts> restartFacts,
+      LongSupplier unchangedMillis,
       SessionManager sessions,
       RestartHandler handler) {
     this.context = context;
-    this.watcher = watcher;
+    this.app = app;
+    this.restartFacts = restartFacts;
+    this.unchangedMillis = unchangedMillis;
     this.sessions = sessions;
     this.handler = handler;
     this.run = Long.toHexString(context.random().nextLong());
   }
 
+  /** Leaves a permit unused while the condition is false. Call it before the first request. */
+  ConsentRequests onlyIf(BooleanSupplier condition) {
+    canRestart = condition;
+    return this;
+  }
+
   @Override
   public String encode(boolean single, boolean ready, boolean exiting) {
-    RestartFacts facts = watcher.restartFacts();
+    RestartFacts facts = restartFacts.get();
     // Each changed body is a replicated write, so locks are mentioned only when they matter.
     boolean holdsLocks = facts.isNeeded() && sessions.holdsLocks();
     return """
@@ -49,7 +66,7 @@ final class ConsentRequests implements RestartConsent.Server {
   @Override
   public CompletableFuture<Boolean> send(String body) {
     mayBeQuiet = false;
-    String path = ApiPaths.named(context.namespace(), "restarts", watcher.app()) + "/consent";
+    String path = ApiPaths.named(context.namespace(), "restarts", app) + "/consent";
     Call call =
         Call.write("PUT", path, Texts.utf8(body), true)
             .withHeader("Content-Type", "application/json")
@@ -62,8 +79,8 @@ final class ConsentRequests implements RestartConsent.Server {
             throw MusterException.from(response, Outcome.NOT_DONE);
           }
           JsonBody decision = JsonBody.of(response);
-          mayBeQuiet = decision.has("quiet") && decision.flag("quiet");
-          return decision.flag("restart");
+          mayBeQuiet = decision.isSet("quiet");
+          return decision.flag("restart") && canRestart.getAsBoolean();
         });
   }
 
@@ -74,8 +91,8 @@ final class ConsentRequests implements RestartConsent.Server {
   @Override
   public boolean isQuiet() {
     return mayBeQuiet
-        && !watcher.restartFacts().isNeeded()
-        && watcher.unchangedMillis() >= RestartConsent.QUIET_POLL_MILLIS;
+        && !restartFacts.get().isNeeded()
+        && unchangedMillis.getAsLong() >= RestartConsent.QUIET_POLL_MILLIS;
   }
 
   private Call withCheckOutput(Call call) {

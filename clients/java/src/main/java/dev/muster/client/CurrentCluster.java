@@ -1,5 +1,6 @@
 package dev.muster.client;
 
+import dev.muster.client.internal.Log;
 import dev.muster.client.internal.concurrent.Timer;
 import dev.muster.client.internal.transport.ApiResponse;
 import dev.muster.client.internal.transport.Call;
@@ -18,7 +19,7 @@ final class CurrentCluster {
   /** Keeps a client from alternating rapidly while one address leads to two clusters. */
   static final long STAY_MILLIS_MIN = 5_000;
 
-  private static final Logger LOG = System.getLogger(CurrentCluster.class.getName());
+  private static final Logger LOG = new Log(CurrentCluster.class);
 
   private final Timer timer;
   private final List<Runnable> listeners = new CopyOnWriteArrayList<>();

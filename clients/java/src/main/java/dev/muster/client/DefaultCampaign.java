@@ -1,6 +1,7 @@
 package dev.muster.client;
 
 import dev.muster.client.MusterException.Outcome;
+import dev.muster.client.internal.Log;
 import dev.muster.client.internal.cache.ResourceSnapshot;
 import dev.muster.client.internal.concurrent.Mailbox;
 import dev.muster.client.internal.concurrent.Timer;
@@ -16,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Runs a session's campaign in one election. Holds no thread; thread-safe. */
 final class DefaultCampaign implements Campaign {
-  private static final Logger LOG = System.getLogger(DefaultCampaign.class.getName());
+  private static final Logger LOG = new Log(DefaultCampaign.class);
 
   /** The current leadership, or null while another candidate leads. */
   private record LeaderState(@Nullable Held leadership) {

@@ -1,6 +1,7 @@
 package dev.muster.client;
 
 import dev.muster.client.MusterException.Outcome;
+import dev.muster.client.internal.Log;
 import dev.muster.client.internal.concurrent.Mailbox;
 import dev.muster.client.internal.concurrent.Timer;
 import dev.muster.client.internal.transport.ApiPaths;
@@ -25,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  * Keeps one session alive, with one heartbeat in flight at a time. Holds no thread; thread-safe.
  */
 final class DefaultSession implements Session {
-  private static final Logger LOG = System.getLogger(DefaultSession.class.getName());
+  private static final Logger LOG = new Log(DefaultSession.class);
 
   private static final String INVALID_SECRET = "invalid-secret";
 
@@ -117,6 +118,10 @@ final class DefaultSession implements Session {
               MusterException.UNKNOWN_SESSION,
               this + " belongs to a cluster that the client has left"));
     }
+  }
+
+  synchronized long renewedMillis() {
+    return renewedMillis;
   }
 
   SessionHoldings holdings() {

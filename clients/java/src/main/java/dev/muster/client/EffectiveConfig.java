@@ -92,7 +92,7 @@ public record EffectiveConfig(
           isStale);
     }
     for (JsonBody ignored : body.objects("ignored")) {
-      if (isSet(ignored, "withheld") || ignored.text("reason").equals(LEGACY_WITHHELD_REASON)) {
+      if (ignored.isSet("withheld") || ignored.text("reason").equals(LEGACY_WITHHELD_REASON)) {
         String detail =
             "The secret item " + ignored.text("item") + " requires the reveal permission";
         throw new MusterException("not-allowed", 403, detail, Outcome.NOT_DONE, -1, 0, null);
@@ -140,10 +140,6 @@ public record EffectiveConfig(
 
   private static Layer layer(JsonBody json) {
     return new Layer(
-        json.text("item"), json.number("revision"), isSet(json, "rollout"), isSet(json, "secret"));
-  }
-
-  private static boolean isSet(JsonBody json, String flag) {
-    return json.has(flag) && json.flag(flag);
+        json.text("item"), json.number("revision"), json.isSet("rollout"), json.isSet("secret"));
   }
 }

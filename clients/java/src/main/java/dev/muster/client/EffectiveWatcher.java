@@ -4,6 +4,8 @@ import dev.muster.client.CachedVersions.Slot;
 import dev.muster.client.EffectiveConfig.Layer;
 import dev.muster.client.EffectivePoll.State;
 import dev.muster.client.EffectivePoll.Version;
+import dev.muster.client.internal.Log;
+import dev.muster.client.internal.agent.Verdict;
 import dev.muster.client.internal.cache.ResourceSnapshot;
 import dev.muster.client.internal.concurrent.Mailbox;
 import dev.muster.client.internal.framework.FrameworkApplier;
@@ -30,7 +32,7 @@ import org.jspecify.annotations.Nullable;
  * reports the outcome per layer. The mailbox serializes access to the mutable fields.
  */
 final class EffectiveWatcher implements EffectiveWatch {
-  private static final Logger LOG = System.getLogger(EffectiveWatcher.class.getName());
+  private static final Logger LOG = new Log(EffectiveWatcher.class);
   private static final int INVALID_QUERY = 400;
   private static final int FORBIDDEN = 403;
   private static final int UNMERGEABLE = 422;

@@ -95,6 +95,10 @@ public final class Held implements AutoCloseable {
     return session.cluster();
   }
 
+  DefaultSession session() {
+    return session;
+  }
+
   Claim claim() {
     return claim;
   }

@@ -1,6 +1,7 @@
 package dev.muster.client;
 
 import dev.muster.client.MusterException.Outcome;
+import dev.muster.client.internal.Log;
 import dev.muster.client.internal.codec.Json;
 import dev.muster.client.internal.concurrent.Timer;
 import dev.muster.client.internal.transport.ApiPaths;
@@ -19,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * overtake the deregistration. Holds no thread; thread-safe.
  */
 final class InstanceRegistration implements Registration {
-  private static final Logger LOG = System.getLogger(InstanceRegistration.class.getName());
+  private static final Logger LOG = new Log(InstanceRegistration.class);
 
   private static final int CREATED = 201;
 

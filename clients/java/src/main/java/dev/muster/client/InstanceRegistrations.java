@@ -1,5 +1,6 @@
 package dev.muster.client;
 
+import dev.muster.client.internal.Log;
 import dev.muster.client.internal.concurrent.Timer;
 import dev.muster.client.internal.transport.Call;
 import java.lang.System.Logger;
@@ -11,7 +12,7 @@ import java.util.concurrent.CompletableFuture;
 
 /** The instances that a client keeps registered. Thread-safe. */
 final class InstanceRegistrations {
-  private static final Logger LOG = System.getLogger(InstanceRegistrations.class.getName());
+  private static final Logger LOG = new Log(InstanceRegistrations.class);
 
   private final Muster.ClientContext context;
   private final ConfigReports reports;

@@ -57,6 +57,11 @@ record JsonBody(Map<String, @Nullable Object> members) {
     return member(name, Boolean.class);
   }
 
+  /** Returns a flag that the servers may omit if it is false. */
+  boolean isSet(String name) {
+    return has(name) && flag(name);
+  }
+
   private <T> T member(String name, Class<T> type) {
     Object value = members.get(name);
     if (!type.isInstance(value)) {

@@ -1,5 +1,6 @@
 package dev.muster.client;
 
+import dev.muster.client.internal.Log;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.util.ArrayList;
@@ -22,7 +23,7 @@ import javax.management.ObjectName;
  * class of Kafka's and never calls a consumer.
  */
 final class KafkaTopics {
-  private static final Logger LOG = System.getLogger(KafkaTopics.class.getName());
+  private static final Logger LOG = new Log(KafkaTopics.class);
   private static final int TOPICS_MAX = 16;
 
   private KafkaTopics() {}

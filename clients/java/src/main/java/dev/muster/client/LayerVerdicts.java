@@ -2,7 +2,8 @@ package dev.muster.client;
 
 import dev.muster.client.EffectiveConfig.Layer;
 import dev.muster.client.EffectiveConfig.Property;
-import dev.muster.client.Verdict.UnreadKey;
+import dev.muster.client.internal.agent.Verdict;
+import dev.muster.client.internal.agent.Verdict.UnreadKey;
 import dev.muster.client.internal.framework.FrameworkApplier.Unused;
 import java.util.Collections;
 import java.util.Comparator;

@@ -1,6 +1,7 @@
 package dev.muster.client;
 
 import dev.muster.client.MusterException.Outcome;
+import dev.muster.client.internal.Log;
 import dev.muster.client.internal.cache.DiskCache;
 import dev.muster.client.internal.cache.ResourceSnapshot;
 import dev.muster.client.internal.codec.Json;
@@ -38,13 +39,13 @@ import org.jspecify.annotations.Nullable;
  * client never returns an older state than it has already seen, even after switching servers.
  */
 public final class Muster implements AutoCloseable {
-  private static final Logger LOG = System.getLogger(Muster.class.getName());
+  private static final Logger LOG = new Log(Muster.class);
 
-  private final ClientContext context;
-  private final WatchRegistry watches;
-  private final ConfigReports reports;
+  final ClientContext context;
+  final WatchRegistry watches;
+  final ConfigReports reports;
+  final SessionManager sessions;
   private final InstanceRegistrations registrations;
-  private final SessionManager sessions;
   private volatile boolean closed;
 
   /** The settings and dependencies that the client's components share. */
@@ -262,13 +263,21 @@ public final class Muster implements AutoCloseable {
     if (!(watch instanceof EffectiveWatcher watcher)) {
       throw new IllegalArgumentException("The watch must come from applyEffective");
     }
-    watcher.allowRestarts(
-        new RestartConsent(
-            new ConsentRequests(context, watcher, sessions, handler),
-            options,
-            handler,
-            context.timer,
-            Threads.pool("muster-client-restart", 2)));
+    var server =
+        new ConsentRequests(
+            context,
+            watcher.app(),
+            watcher::restartFacts,
+            watcher::unchangedMillis,
+            sessions,
+            handler);
+    watcher.allowRestarts(newConsent(server, options, handler));
+  }
+
+  RestartConsent newConsent(
+      RestartConsent.Server server, RestartOptions options, RestartHandler handler) {
+    return new RestartConsent(
+        server, options, handler, context.timer, Threads.pool("muster-client-restart", 2));
   }
 
   /**

@@ -1,5 +1,6 @@
 package dev.muster.client;
 
+import dev.muster.client.internal.agent.Agent;
 import dev.muster.client.internal.cache.DiskCache;
 import dev.muster.client.internal.concurrent.SystemTimer;
 import dev.muster.client.internal.concurrent.Threads;
@@ -287,15 +288,30 @@ public final class MusterBuilder {
    *     invalid, or a server's URL is not HTTPS although TLS files are set
    */
   public Muster build() {
-    if (servers.isEmpty()) {
-      throw new IllegalArgumentException(
-          "at least one server is required, for example http://10.0.0.1:8080");
-    }
     for (URI server : servers) {
       if (!tls.isEmpty() && !server.getScheme().equals("https")) {
         throw new IllegalArgumentException(
             "a CA or client certificate requires https:// URLs, not " + server);
       }
+    }
+    return build(labels());
+  }
+
+  /**
+   * Creates the client of the {@code muster} command. This is not a supported API.
+   *
+   * @param allLabels replaces the labels, and is left to the servers to validate
+   * @param prefersLocal whether its feeds always read without a quorum
+   * @hidden
+   */
+  public Agent buildAgent(String allLabels, boolean prefersLocal) {
+    return new DefaultAgent(build(allLabels), prefersLocal);
+  }
+
+  private Muster build(String allLabels) {
+    if (servers.isEmpty()) {
+      throw new IllegalArgumentException(
+          "at least one server is required, for example http://10.0.0.1:8080");
     }
     ApiPaths.namespace(namespace);
     SystemTimer ownTimer = timer == null ? new SystemTimer() : null;
@@ -315,7 +331,7 @@ public final class MusterBuilder {
     Executor io = Threads.pool("muster-client-io", Limits.IO_THREADS);
     String usedName = clientName == null ? ClientName.unique() : clientName;
     HttpTransport http =
-        new HttpTransport(io, usedTimer, connectTimeoutMillis, usedName, labels(), token, tls);
+        new HttpTransport(io, usedTimer, connectTimeoutMillis, usedName, allLabels, token, tls);
     addresses.forEach(http::prepare);
     if (cache != null) {
       cache.followCredential(usedTimer, io);
@@ -346,7 +362,7 @@ public final class MusterBuilder {
             io,
             listeners,
             usedName,
-            labels(),
+            allLabels,
             reportsConfig,
             operationTimeoutMillis,
             closeTimeoutMillis,

@@ -1,5 +1,6 @@
 package dev.muster.client;
 
+import dev.muster.client.internal.Log;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 
@@ -11,7 +12,7 @@ final class OutageLog {
   /** Warnings per outage. An outage lasts until every watch has recovered. */
   static final int WARNINGS_MAX = 10;
 
-  private static final Logger LOG = System.getLogger(OutageLog.class.getName());
+  private static final Logger LOG = new Log(OutageLog.class);
 
   private final FailureCauses causes = new FailureCauses();
   private int failing;

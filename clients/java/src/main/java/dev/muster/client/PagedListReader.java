@@ -11,6 +11,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.LongSupplier;
 
 /**
@@ -20,6 +21,7 @@ import java.util.function.LongSupplier;
 final class PagedListReader {
   private final CallExecutor calls;
   private final String path;
+  private final Function<String, Call> get;
   private final LongSupplier leftMillis;
   private final Consumer<ResourceSnapshot> check;
   private int attempts;
@@ -28,12 +30,18 @@ final class PagedListReader {
    * Creates a reader for one list.
    *
    * @param path must already have a query
+   * @param get creates the request for a path
    * @param check throws if the list cannot be decoded, so that it is never cached or delivered
    */
   PagedListReader(
-      CallExecutor calls, String path, LongSupplier leftMillis, Consumer<ResourceSnapshot> check) {
+      CallExecutor calls,
+      String path,
+      Function<String, Call> get,
+      LongSupplier leftMillis,
+      Consumer<ResourceSnapshot> check) {
     this.calls = calls;
     this.path = path;
+    this.get = get;
     this.leftMillis = leftMillis;
     this.check = check;
   }
@@ -67,7 +75,7 @@ final class PagedListReader {
     }
     if (page.etag() != first.etag() || !page.cluster().equals(first.cluster())) {
       return attempts < Limits.INSTANCE_PAGING_TRIES_MAX
-          ? calls.tryEachServer(Call.get(path), leftMillis.getAsLong()).thenCompose(this::read)
+          ? calls.tryEachServer(get.apply(path), leftMillis.getAsLong()).thenCompose(this::read)
           : CompletableFuture.failedFuture(
               new MusterException(
                   MusterException.LIST_CHANGED,
@@ -94,7 +102,7 @@ final class PagedListReader {
     content.write('\n');
     return calls
         .tryEachServer(
-            Call.get(path + "&cursor=" + ApiPaths.encode(next, "")), leftMillis.getAsLong())
+            get.apply(path + "&cursor=" + ApiPaths.encode(next, "")), leftMillis.getAsLong())
         .thenCompose(response -> readFrom(first, response, content, pages + 1));
   }
 

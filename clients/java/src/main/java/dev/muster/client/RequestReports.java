@@ -1,5 +1,6 @@
 package dev.muster.client;
 
+import dev.muster.client.internal.Log;
 import dev.muster.client.internal.concurrent.Timer;
 import dev.muster.client.internal.transport.ApiResponse;
 import dev.muster.client.internal.transport.Call;
@@ -23,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  * client sends anyway. They travel in headers. Thread-safe.
  */
 final class RequestReports implements Interceptor {
-  private static final Logger LOG = System.getLogger(RequestReports.class.getName());
+  private static final Logger LOG = new Log(RequestReports.class);
   private static final int CHANGES_MAX = 4;
   private static final int WARNINGS_MAX = 16;
 

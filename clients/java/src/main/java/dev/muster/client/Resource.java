@@ -3,6 +3,7 @@ package dev.muster.client;
 import dev.muster.client.internal.cache.ResourceSnapshot;
 import dev.muster.client.internal.transport.ApiPaths;
 import dev.muster.client.internal.transport.ApiResponse;
+import dev.muster.client.internal.transport.Call;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
@@ -94,7 +95,7 @@ record Resource(
         kind,
         (response, leftMillis) ->
             response.etag() >= 0
-                ? new PagedListReader(calls, path, leftMillis, check).read(response)
+                ? new PagedListReader(calls, path, Call::get, leftMillis, check).read(response)
                 : CompletableFuture.failedFuture(missingEtag(response)));
   }
 

@@ -1,5 +1,6 @@
 package dev.muster.client;
 
+import dev.muster.client.internal.Log;
 import dev.muster.client.internal.concurrent.Timer;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
@@ -16,7 +17,7 @@ import java.util.concurrent.Executor;
  * Readiness has a loop of its own, because a hanging check must not silence the process.
  */
 final class RestartConsent {
-  private static final Logger LOG = System.getLogger(RestartConsent.class.getName());
+  private static final Logger LOG = new Log(RestartConsent.class);
 
   /**
    * How often the body is checked for a change, which is sent without waiting for the next poll.

@@ -1,6 +1,7 @@
 package dev.muster.client;
 
-import dev.muster.client.Verdict.UnreadKey;
+import dev.muster.client.internal.agent.Verdict;
+import dev.muster.client.internal.agent.Verdict.UnreadKey;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;

@@ -1,5 +1,6 @@
 package dev.muster.client;
 
+import dev.muster.client.internal.Log;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.util.Map;
@@ -29,7 +30,7 @@ public final class SourceCounter {
   /** The name for a client that has none. */
   public static final String OTHERS = "*";
 
-  private static final Logger LOG = System.getLogger(SourceCounter.class.getName());
+  private static final Logger LOG = new Log(SourceCounter.class);
   private static final Pattern OWN_LOGGER =
       Pattern.compile("dev\\.muster\\.(client|spring|quarkus)\\.");
   private static final int LOGGERS_MAX = 16;

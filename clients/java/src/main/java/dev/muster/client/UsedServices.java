@@ -1,5 +1,6 @@
 package dev.muster.client;
 
+import dev.muster.client.internal.Log;
 import dev.muster.client.internal.transport.ApiPaths;
 import dev.muster.client.internal.transport.Call;
 import java.lang.System.Logger.Level;
@@ -14,7 +15,7 @@ import java.util.concurrent.TimeoutException;
 
 /** The services whose drains wait for this client, because it has read them. Thread-safe. */
 final class UsedServices {
-  private static final System.Logger LOG = System.getLogger(UsedServices.class.getName());
+  private static final System.Logger LOG = new Log(UsedServices.class);
 
   /** Short, because it delays the process's exit only to shorten another's. */
   private static final long TIMEOUT_MILLIS = 1_000;
@@ -30,10 +31,14 @@ final class UsedServices {
   Resource instances(String service, Selection selection) {
     Resource resource =
         Resource.instances(context.namespace(), service, selection, context.calls());
+    add(service);
+    return resource;
+  }
+
+  void add(String service) {
     if (names.size() < Limits.FOLLOWED_MAX) {
       names.add(service);
     }
-    return resource;
   }
 
   /** Tells the servers that no drain has to wait for this client. Call it after the last poll. */

@@ -1,5 +1,6 @@
 package dev.muster.client;
 
+import dev.muster.client.internal.Log;
 import dev.muster.client.internal.cache.DiskCache;
 import dev.muster.client.internal.cache.ResourceSnapshot;
 import dev.muster.client.internal.concurrent.Mailbox;
@@ -21,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * and marks it stale, or falls back to the disk cache if it has none. Holds no thread; thread-safe.
  */
 final class WatchedResource {
-  private static final Logger LOG = System.getLogger(WatchedResource.class.getName());
+  private static final Logger LOG = new Log(WatchedResource.class);
 
   private final Resource resource;
   private final @Nullable DiskCache cache;

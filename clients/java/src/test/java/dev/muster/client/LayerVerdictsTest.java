@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.muster.client.EffectiveConfig.Layer;
 import dev.muster.client.EffectiveConfig.Property;
+import dev.muster.client.internal.agent.Verdict;
 import dev.muster.client.internal.framework.FrameworkApplier.Unused;
 import dev.muster.client.internal.framework.SimilarKeys;
 import java.util.HashMap;

@@ -1,5 +1,6 @@
 package dev.muster.client.internal.cache;
 
+import dev.muster.client.internal.Log;
 import java.io.IOException;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
@@ -28,7 +29,7 @@ import org.jspecify.annotations.Nullable;
  * they are always complete.
  */
 final class CacheFiles {
-  private static final Logger LOG = System.getLogger(DiskCache.class.getName());
+  private static final Logger LOG = new Log(DiskCache.class);
   private static final String SUFFIX = ".cache";
   private static final String TEMPORARY_PREFIX = "new-";
   private static final String TEMPORARY = ".tmp";

@@ -1,5 +1,6 @@
 package dev.muster.client.internal.cache;
 
+import dev.muster.client.internal.Log;
 import dev.muster.client.internal.concurrent.Timer;
 import java.io.IOException;
 import java.lang.System.Logger;
@@ -34,7 +35,7 @@ public final class DiskCache {
   public static final int FILE_BYTES_MAX = 64 << 20;
   public static final long ABANDONED_AFTER_MILLIS = 10 * 60_000;
   public static final long CREDENTIAL_CHECK_MILLIS = 1_000;
-  private static final Logger LOG = System.getLogger(DiskCache.class.getName());
+  private static final Logger LOG = new Log(DiskCache.class);
 
   private final CacheFiles files;
 

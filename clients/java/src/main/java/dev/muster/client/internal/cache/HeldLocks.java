@@ -1,5 +1,6 @@
 package dev.muster.client.internal.cache;
 
+import dev.muster.client.internal.Log;
 import java.io.IOException;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
@@ -17,7 +18,7 @@ import java.util.concurrent.ConcurrentHashMap;
  * they work between containers that share a volume. Thread-safe.
  */
 final class HeldLocks {
-  private static final Logger LOG = System.getLogger(HeldLocks.class.getName());
+  private static final Logger LOG = new Log(HeldLocks.class);
 
   /** A process must not open a locked file again, because closing it would release the lock. */
   private static final Set<Path> OPEN_IN_PROCESS = ConcurrentHashMap.newKeySet();

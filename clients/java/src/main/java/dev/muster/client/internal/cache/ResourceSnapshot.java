@@ -69,7 +69,11 @@ public record ResourceSnapshot(
   }
 
   public ResourceSnapshot asSecret() {
-    return new ResourceSnapshot(cluster, asOf, modified, contentType, content, true);
+    return withSecrecy(true);
+  }
+
+  public ResourceSnapshot withSecrecy(boolean secret) {
+    return new ResourceSnapshot(cluster, asOf, modified, contentType, content, secret);
   }
 
   public ResourceSnapshot withModified(long tag) {

@@ -1,5 +1,6 @@
 package dev.muster.client.internal.concurrent;
 
+import dev.muster.client.internal.Log;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.util.concurrent.CompletableFuture;
@@ -13,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * values, nothing queues up, and an older value never follows a newer one. Thread-safe.
  */
 public final class Mailbox<T> {
-  private static final Logger LOG = System.getLogger(Mailbox.class.getName());
+  private static final Logger LOG = new Log(Mailbox.class);
 
   /** Receives the latest value, and the previously delivered one if any. */
   @FunctionalInterface

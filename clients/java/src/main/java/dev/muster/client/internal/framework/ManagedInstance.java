@@ -2,6 +2,7 @@ package dev.muster.client.internal.framework;
 
 import dev.muster.client.Health;
 import dev.muster.client.Instance;
+import dev.muster.client.Limits;
 import dev.muster.client.Muster;
 import dev.muster.client.MusterException;
 import dev.muster.client.Registration;
@@ -130,7 +131,7 @@ public final class ManagedInstance {
   /** Returns whether the callers no longer list this process. */
   private boolean awaitCallers(Registration leaving, Duration timeout) {
     try {
-      if (!client.drain(service, leaving.instance().id(), timeout)) {
+      if (!drainWithin(leaving.instance().id(), timeout)) {
         warn.accept("Not all callers confirmed the drain of " + leaving + " in time");
         return false;
       }
@@ -142,6 +143,14 @@ public final class ManagedInstance {
       info.accept("Another process has taken over " + leaving);
     }
     return true;
+  }
+
+  /** Repeats the request if the timeout is longer than a server waits. */
+  private boolean drainWithin(String id, Duration timeout) {
+    Duration waitMax = Duration.ofSeconds(Limits.POLL_WAIT_SECONDS_MAX);
+    return timeout.compareTo(waitMax) <= 0
+        ? client.drain(service, id, timeout)
+        : client.drain(service, id, waitMax) || drainWithin(id, timeout.minus(waitMax));
   }
 
   /** Returns the state of the registration, or empty before the first attempt. */

@@ -24,6 +24,9 @@ public record Call(
   /** The header that names a cluster, in a request and in a response. */
   static final String CLUSTER = "Muster-Cluster";
 
+  /** The header that names the client. An empty value makes a read anonymous. */
+  public static final String CLIENT = "Muster-Client";
+
   /** What a request needs from a server. Retry-After applies to each category separately. */
   public enum Category {
     /** Served by any server from its local state. */
@@ -50,8 +53,7 @@ public record Call(
 
   /** Creates a linearizable read. */
   public static Call linearizableGet(String path) {
-    return new Call(
-        Category.LEADER, "GET", path + "?consistency=linearizable", Map.of(), null, 0, true);
+    return get(path).linearizable();
   }
 
   /** Creates a long poll that returns when the ETag changes. */
@@ -100,6 +102,18 @@ public record Call(
     return write("PUT", path, json, true)
         .withHeader("Content-Type", "application/json")
         .waiting(waitSeconds);
+  }
+
+  /** Returns a copy of a read that sees every acknowledged write. */
+  public Call linearizable() {
+    String query = (path.contains("?") ? "&" : "?") + "consistency=linearizable";
+    return new Call(
+        isReadByPost() ? category : Category.LEADER, method, path + query, headers, body, 0, true);
+  }
+
+  /** Returns a copy that gets 304 while the resource has this ETag. */
+  public Call unlessAt(long etag) {
+    return withHeader("If-None-Match", "\"" + etag + "\"");
   }
 
   /** Returns a copy that lets the server wait this long for the request's condition. */

@@ -22,6 +22,8 @@ final class ClientVersion {
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
-    return properties.getProperty("version", "unknown");
+    // The command has these classes in the server's jar.
+    String packaged = ClientVersion.class.getPackage().getImplementationVersion();
+    return properties.getProperty("version", packaged == null ? "unknown" : packaged);
   }
 }

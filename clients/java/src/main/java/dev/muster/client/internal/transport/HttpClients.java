@@ -1,5 +1,6 @@
 package dev.muster.client.internal.transport;
 
+import dev.muster.client.internal.Log;
 import dev.muster.client.internal.concurrent.Timer;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -9,7 +10,6 @@ import java.net.InetSocketAddress;
 import java.net.ProxySelector;
 import java.net.URI;
 import java.net.http.HttpClient;
-import java.security.NoSuchAlgorithmException;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * pooled connection or resumed session keeps using the old certificate. Thread-safe.
  */
 final class HttpClients {
-  private static final Logger LOG = System.getLogger(HttpClients.class.getName());
+  private static final Logger LOG = new Log(HttpClients.class);
   private static final long CHECK_INTERVAL_MILLIS = 10_000;
 
   /** Beyond this number, most clients are for addresses that the names no longer have. */
@@ -43,7 +43,10 @@ final class HttpClients {
   private final Map<Key, HttpClient> clients = new HashMap<>();
   private final Map<InetSocketAddress, Tunnel> tunnels = new HashMap<>();
   private boolean isClosed;
-  private SSLContext context;
+
+  /** Null to use the JVM's default, which takes long to load. */
+  private @Nullable SSLContext context;
+
   private int fingerprint;
   private long checkedMillis;
   private boolean isFailing;
@@ -54,7 +57,7 @@ final class HttpClients {
     this.files = files;
     this.timer = timer;
     this.fingerprint = files.fingerprint();
-    this.context = files.isEmpty() ? defaultContext() : files.load();
+    this.context = files.isEmpty() ? null : files.load();
     this.checkedMillis = timer.nowMillis();
   }
 
@@ -112,17 +115,13 @@ final class HttpClients {
     if (key.proxy != null) {
       builder.proxy(ProxySelector.of(key.proxy));
     }
-    // The JDK would apply a connect timeout to the TLS handshake too.
-    return (key.usesTls ? builder.sslContext(context) : builder.connectTimeout(connectTimeout))
-        .build();
-  }
-
-  private static SSLContext defaultContext() {
-    try {
-      return SSLContext.getDefault();
-    } catch (NoSuchAlgorithmException e) {
-      throw new UncheckedIOException(new IOException("cannot load the JVM's TLS settings", e));
+    if (!key.usesTls) {
+      // With TLS, the JDK would apply a connect timeout to the handshake too.
+      builder.connectTimeout(connectTimeout).sslContext(TlsFiles.trustingNobody());
+    } else if (context != null) {
+      builder.sslContext(context);
     }
+    return builder.build();
   }
 
   private void reloadIfChanged() {

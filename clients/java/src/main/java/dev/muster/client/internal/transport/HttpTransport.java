@@ -130,7 +130,7 @@ public final class HttpTransport {
     request.setHeader("User-Agent", USER_AGENT);
     call.headers()
         .forEach((name, value) -> {
-          if (!(name.equals(Call.CLUSTER) && value.isEmpty())) {
+          if (!(value.isEmpty() && (name.equals(Call.CLUSTER) || name.equals(Call.CLIENT)))) {
             request.setHeader(name, value);
           }
         });
@@ -142,8 +142,10 @@ public final class HttpTransport {
     }
     if (call.isRead()) {
       request.setHeader("Muster-Min-Revision", Long.toString(minRevision));
+    }
+    if (call.isRead() && !call.headers().containsKey(Call.CLIENT)) {
       // The name lets any server track which client has received which revision.
-      request.setHeader("Muster-Client", clientName);
+      request.setHeader(Call.CLIENT, clientName);
       if (!labels.isEmpty()) {
         request.setHeader("Muster-Labels", labels);
       }

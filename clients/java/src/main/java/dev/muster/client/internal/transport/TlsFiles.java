@@ -53,6 +53,17 @@ public record TlsFiles(@Nullable Path ca, @Nullable Path certificate, @Nullable 
     }
   }
 
+  /** Without a context, even a client for plain HTTP would parse all of the JVM's CAs. */
+  public static SSLContext trustingNobody() {
+    try {
+      SSLContext context = SSLContext.getInstance("TLS");
+      context.init(null, new TrustManager[0], null);
+      return context;
+    } catch (GeneralSecurityException e) {
+      throw new IllegalStateException("Every JVM has TLS.", e);
+    }
+  }
+
   /** Returns a hash of the files' contents, to detect a renewal. */
   int fingerprint() {
     return Stream.of(ca, certificate, key)

@@ -1,5 +1,6 @@
-package dev.muster.client;
+package dev.muster.client.internal.agent;
 
+import dev.muster.client.Limits;
 import dev.muster.client.internal.codec.Json;
 import dev.muster.client.internal.codec.Texts;
 import java.util.List;
@@ -17,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * @param isBuildOnly whether all keys that need a restart also need a build
  * @param buildKeys those of the restart keys that only a build applies
  */
-record Verdict(
+public record Verdict(
     @Nullable String failure,
     boolean isFailedStart,
     boolean needsRestart,
@@ -27,16 +28,16 @@ record Verdict(
     List<String> overriddenKeys,
     List<String> buildKeys,
     List<UnreadKey> unreadKeys) {
-  static final Verdict APPLIED = withoutKeys(null, false);
+  public static final Verdict APPLIED = withoutKeys(null, false);
 
   /** Stands for the keys that are missing from a list. */
-  static final String MORE = "…";
+  public static final String MORE = "…";
 
   /** The size of each list of keys in a request. The servers store a little less. */
   private static final int KEYS_BYTES_MAX = 512;
 
   /** A changed key that nothing has read, with a similar one that is read or an empty string. */
-  record UnreadKey(String key, String similar) {
+  public record UnreadKey(String key, String similar) {
     private String toJson() {
       return "{\"key\":"
           + Json.quote(key)
@@ -45,11 +46,29 @@ record Verdict(
     }
   }
 
-  static Verdict failed(String reason) {
+  public static Verdict failed(String reason) {
     return withoutKeys(shortened(reason), false);
   }
 
-  static Verdict failedStart(String reason) {
+  /** Creates the verdict on a valid revision, of which the application may not use some keys. */
+  public static Verdict valid(
+      boolean needsRestart,
+      boolean isOverridden,
+      List<String> restartKeys,
+      List<String> overriddenKeys) {
+    return new Verdict(
+        null,
+        false,
+        needsRestart,
+        isOverridden,
+        false,
+        restartKeys,
+        overriddenKeys,
+        List.of(),
+        List.of());
+  }
+
+  public static Verdict failedStart(String reason) {
     return withoutKeys(shortened(reason), true);
   }
 
@@ -63,19 +82,19 @@ record Verdict(
   }
 
   /** Ranks a failure above a needed restart, and that above success, which is 0. */
-  int severity() {
+  public int severity() {
     return failure != null ? 2 : needsRestart ? 1 : 0;
   }
 
   /** Returns whether its report says more than the result, and so needs a JSON body. */
-  boolean needsBody() {
+  public boolean needsBody() {
     return isFailedStart
         || isOverridden
         || !Stream.of(restartKeys, overriddenKeys, buildKeys, unreadKeys).allMatch(List::isEmpty);
   }
 
   /** Returns the members of a JSON report, each after a comma. */
-  String toJson() {
+  public String toJson() {
     if (failure != null) {
       return ",\"failed\":" + Json.quote(failure) + (isFailedStart ? ",\"failedStart\":true" : "");
     }
