@@ -1,8 +1,8 @@
 package dev.muster.cli.sync;
 
+import dev.muster.client.internal.agent.Agent;
 import dev.muster.error.MusterException;
 import dev.muster.format.edit.PropertyForm;
-import java.io.IOException;
 import java.util.Map;
 import java.util.Set;
 
@@ -51,12 +51,7 @@ final class EffectiveSource implements SyncSource {
   }
 
   @Override
-  public void requireItems(Snapshot snapshot) {
-    values.requireItems(snapshot.revisions());
-  }
-
-  @Override
-  public boolean awaitChange() throws IOException {
-    return values.awaitChange();
+  public boolean awaitChange(Agent agent) throws InterruptedException {
+    return agent.awaitChange(values.poll());
   }
 }

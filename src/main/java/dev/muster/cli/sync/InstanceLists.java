@@ -1,30 +1,23 @@
 package dev.muster.cli.sync;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.muster.cli.api.ApiClient;
-import dev.muster.cli.api.ApiRequest;
 import dev.muster.cli.api.CliException;
-import dev.muster.cli.api.ConnectionOptions;
-import dev.muster.concurrent.Scheduler;
-import java.io.IOException;
+import dev.muster.client.MusterException;
+import dev.muster.client.internal.agent.Agent;
+import dev.muster.client.internal.agent.Feed;
+import dev.muster.client.internal.cache.ResourceSnapshot;
 import java.time.Duration;
-import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.UUID;
-import java.util.concurrent.Callable;
-import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Follows the lists of instances that the templates use.
- *
- * <p>A drain waits until each subscriber has sent a newer ETag in {@code If-None-Match}. Every
- * request therefore carries the ETag of the list that the program has loaded, and never that of a
- * list that was only read. Until the first reload that ETag is "0", because the program may still
- * run with any old file.
- */
+/** Follows the lists of instances that files are made from, and paces their confirmations. */
 final class InstanceLists implements AutoCloseable {
   /** A service, and the parameters that filter its instances. */
   record Query(String service, Map<String, String> filters) {}
@@ -37,92 +30,75 @@ final class InstanceLists implements AutoCloseable {
    * @param reload how long a program needs to act on the signal that a reload command sends
    * @param registration how long instances need to register again, once the address leads to
    *     another cluster
-   * @param keepAlive the time between requests during an update. The server forgets a subscriber
-   *     after 65 seconds, and a check, a lock and a reload can take longer
    */
-  record Pace(
-      Duration quiet,
-      Duration quietMax,
-      Duration reload,
-      Duration registration,
-      Duration keepAlive) {
+  record Pace(Duration quiet, Duration quietMax, Duration reload, Duration registration) {
     static final Pace DEFAULT =
         new Pace(
             Duration.ofSeconds(1),
             Duration.ofSeconds(5),
             Duration.ofSeconds(1),
-            Duration.ofSeconds(15),
             Duration.ofSeconds(15));
   }
 
-  private record Listing(String etag, List<JsonNode> instances) {
-    /** The server's list of a service that it does not know. */
-    static final Listing ABSENT = new Listing("\"0\"", List.of());
-  }
-
   private static final class Watch {
-    volatile Listing applied = Listing.ABSENT;
-    Listing latest = Listing.ABSENT;
+    final Feed<ResourceSnapshot> feed;
+    List<JsonNode> instances = List.of();
+    boolean isAbsent = true;
     boolean wasApplied;
+
+    Watch(Feed<ResourceSnapshot> feed) {
+      this.feed = feed;
+    }
   }
 
-  private final ApiClient api;
-  private final ConnectionOptions connection;
+  private final Agent agent;
   private final @Nullable String subscriber;
   private final Pace pace;
-  private final Map<Query, Watch> watches = new ConcurrentHashMap<>();
-  private final Scheduler keepAlive = new Scheduler("muster-subscriber");
-  private volatile boolean isUpdating;
+  private final Map<Query, Watch> watches = new HashMap<>();
 
-  /** The cluster that the ETags belong to. */
-  private volatile String cluster = "";
+  /** The cluster that the lists belong to. */
+  private String cluster = "";
 
-  /**
-   * Creates the lists.
-   *
-   * @param client the start of the subscriber's name, or null if drains must not wait for this
-   *     process. The rest is random, because hosts with one name would confirm for each other
-   */
-  InstanceLists(ApiClient api, ConnectionOptions connection, @Nullable String client, Pace pace) {
-    this.api = api;
-    this.connection = connection;
-    this.subscriber =
-        client == null ? null : client + "-" + UUID.randomUUID().toString().substring(0, 8);
+  /** Takes the name that drains wait for, or null if they must not wait for this process. */
+  InstanceLists(Agent agent, @Nullable String subscriber, Pace pace) {
+    this.agent = agent;
+    this.subscriber = subscriber;
     this.pace = pace;
-    if (subscriber != null) {
-      keepAlive.repeat(pace.keepAlive, this::staySubscribed);
-    }
   }
 
   /** Starts an update: reads all lists again, until they have stopped changing. */
-  void refresh() throws IOException, InterruptedException {
-    isUpdating = true;
-    if (!cluster.isEmpty() && !cluster.equals(api.cluster())) {
-      watches.clear();
+  void refresh() throws InterruptedException {
+    if (!cluster.isEmpty() && !cluster.equals(agent.cluster())) {
+      retainOnly(Set.of());
       cluster = "";
-      Thread.sleep(pace.registration.toMillis());
+      Thread.sleep(pace.registration);
     }
     long deadlineNanos = System.nanoTime() + pace.quietMax.toNanos();
     while (readAll() && System.nanoTime() - deadlineNanos < 0) {
-      Thread.sleep(pace.quiet.toMillis());
+      Thread.sleep(pace.quiet);
     }
   }
 
   /** Returns the instances as the server lists them. The first use of a query reads its list. */
-  List<JsonNode> get(Query query) throws IOException {
+  List<JsonNode> get(Query query) {
     Watch watch = watches.get(query);
     if (watch == null) {
-      watch = new Watch();
-      watch.latest = read(query, watch.applied);
+      watch = new Watch(agent.instances(query.service, query.filters, subscriber));
+      try {
+        read(watch);
+      } catch (CliException | MusterException e) {
+        watch.feed.close();
+        throw CliException.of(e);
+      }
       watches.put(query, watch);
     }
-    return watch.latest.instances;
+    return watch.instances;
   }
 
   /** Returns whether the server does not know the query's service. */
   boolean isAbsent(Query query) {
     Watch watch = watches.get(query);
-    return watch == null || watch.latest.etag.equals(Listing.ABSENT.etag);
+    return watch == null || watch.isAbsent;
   }
 
   /** Returns whether the program has loaded a list of this query from the current cluster. */
@@ -141,86 +117,56 @@ final class InstanceLists implements AutoCloseable {
     if (hasReloaded && subscriber != null) {
       Thread.sleep(pace.reload.toMillis());
     }
-    watches.keySet().retainAll(used);
+    retainOnly(used);
     for (Watch watch : watches.values()) {
-      watch.applied = watch.latest;
+      watch.feed.confirm();
       watch.wasApplied = true;
     }
-    isUpdating = false;
   }
 
-  /** Returns a long poll for each list. It ends once the list differs from the applied one. */
-  List<Callable<Boolean>> polls() {
-    List<Callable<Boolean>> polls = new ArrayList<>();
-    watches.forEach((query, watch) ->
-        polls.add(() -> api.isModified(subscribed(query).waiting(30), watch.applied.etag)));
-    return polls;
+  /** Starts a long poll for each list. It ends once the list differs from the applied one. */
+  List<CompletableFuture<Boolean>> poll() {
+    return watches.values().stream().flatMap(watch -> watch.feed.poll().stream()).toList();
   }
 
   /** Returns whether any list has changed since it was last read. */
-  private boolean readAll() throws IOException {
+  private boolean readAll() {
     boolean hasChanged = false;
-    for (var entry : watches.entrySet()) {
-      Watch watch = entry.getValue();
-      Listing next = read(entry.getKey(), watch.applied);
-      hasChanged |= !next.instances.equals(watch.latest.instances);
-      watch.latest = next;
+    for (Watch watch : watches.values()) {
+      List<JsonNode> before = watch.instances;
+      read(watch);
+      hasChanged |= !before.equals(watch.instances);
     }
     return hasChanged;
   }
 
-  /**
-   * Reads all pages of a list. The ETag is that of the first page, so a change between two pages
-   * ends the next poll at once, and is not confirmed before it has been read.
-   */
-  private Listing read(Query query, Listing applied) throws IOException {
-    var response =
-        api.send(
-            subscribed(query).header("If-None-Match", subscriber == null ? null : applied.etag));
-    if (!cluster.isEmpty() && !cluster.equals(api.cluster())) {
-      response.body().close();
+  /** Always needs a quorum, because a stale list could lack the instances that are running. */
+  private void read(Watch watch) {
+    ResourceSnapshot list = watch.feed.read(false);
+    if (!cluster.isEmpty() && !cluster.equals(agent.cluster())) {
       throw new CliException("The servers now belong to another cluster.");
     }
-    cluster = api.cluster();
-    if (response.statusCode() == 304) {
-      response.body().close();
-      return applied;
-    }
-    List<JsonNode> instances = new ArrayList<>();
-    JsonNode page = ApiClient.json(response);
-    page.path("instances").forEach(instances::add);
-    while (page.hasNonNull("next")) {
-      page = api.json(request(query).param("cursor", page.path("next").asText()));
-      page.path("instances").forEach(instances::add);
-    }
-    return new Listing(ApiClient.etag(response), instances);
+    cluster = agent.cluster();
+    watch.isAbsent = !list.exists();
+    watch.instances =
+        new String(list.content(), UTF_8)
+            .lines()
+            .flatMap(page -> ApiClient.json(page.getBytes(UTF_8)).path("instances").valueStream())
+            .toList();
   }
 
-  private void staySubscribed() {
-    for (var entry : watches.entrySet()) {
-      try {
-        if (isUpdating && cluster.equals(api.cluster())) {
-          api.isModified(subscribed(entry.getKey()).local(), entry.getValue().applied.etag);
-        }
-      } catch (CliException | IOException expected) {
-        // The update meets the same failure, and reports it.
+  private void retainOnly(Set<Query> used) {
+    watches.forEach((query, watch) -> {
+      if (!used.contains(query)) {
+        watch.feed.close();
       }
-    }
-  }
-
-  private ApiRequest subscribed(Query query) {
-    return request(query).header("Muster-Client", subscriber);
-  }
-
-  private ApiRequest request(Query query) {
-    ApiRequest request = connection.request("GET", "services", query.service, "instances");
-    query.filters.forEach(request::param);
-    return request;
+    });
+    watches.keySet().retainAll(used);
   }
 
   /** Does not unsubscribe: the program still uses its lists, also while this process restarts. */
   @Override
   public void close() {
-    keepAlive.shutdownNow();
+    retainOnly(Set.of());
   }
 }

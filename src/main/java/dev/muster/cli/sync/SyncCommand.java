@@ -1,12 +1,11 @@
 package dev.muster.cli.sync;
 
-import dev.muster.cli.api.ApiClient;
-import dev.muster.cli.api.ApiRequest;
 import dev.muster.cli.api.CliException;
 import dev.muster.cli.api.ConnectionOptions;
 import dev.muster.cli.api.ExitCodes;
 import dev.muster.cli.output.Terminal;
 import dev.muster.cli.reader.ReaderOptions;
+import dev.muster.client.internal.agent.Agent;
 import dev.muster.config.harm.SyncedFolder;
 import dev.muster.format.edit.EnvText;
 import dev.muster.format.edit.PropertyForm;
@@ -127,7 +126,6 @@ public final class SyncCommand implements Callable<Integer> {
   @Override
   public Integer call() throws IOException, InterruptedException {
     requireMatchingOptions();
-    ApiClient api = connection.open();
     Duration timeout = Duration.ofSeconds(timeoutSeconds);
     FileCheck fileCheck = check == null ? null : new FileCheck(check, timeout);
     var files =
@@ -137,11 +135,23 @@ public final class SyncCommand implements Callable<Integer> {
             mode != null,
             terminal::note);
     var installer = new FileInstaller(files, fileCheck, command, timeout, terminal);
-    var reports = new DeliveryReports(api, connection, this::identify, terminal::note);
-    try (SyncSource source = source(api, files)) {
-      var loop = new SyncLoop(api, connection, source, installer, reports, lock, terminal::note);
-      return loop.run(once) ? 0 : ExitCodes.CHECK_FAILED;
+    if (templates.isEmpty() && app == null) {
+      reader.labels.add(SyncedFolder.label(folder()));
     }
+    try (Agent agent = connection.openAgent(clientName, reader.labels, terminal::note);
+        SyncSource source = source(agent, files)) {
+      var loop =
+          new SyncLoop(agent, source, installer, new DeliveryReports(agent), lock, terminal::note);
+      if (once) {
+        return loop.update() ? 0 : ExitCodes.CHECK_FAILED;
+      }
+      loop.follow();
+      return 0;
+    }
+  }
+
+  private String folder() {
+    return prefix == null || prefix.isEmpty() ? "" : prefix.replaceFirst("/?$", "/");
   }
 
   private void requireMatchingOptions() {
@@ -169,20 +179,20 @@ public final class SyncCommand implements Callable<Integer> {
     }
   }
 
-  private SyncSource source(ApiClient api, SyncDirectory files) throws IOException {
-    AppValues values = app == null ? null : appValues(api, app);
+  private SyncSource source(Agent agent, SyncDirectory files) throws IOException {
+    AppValues values = app == null ? null : appValues(agent, app);
     if (!templates.isEmpty()) {
+      // Hosts with one name would confirm drains for each other.
+      String subscriber = clientName + "-" + UUID.randomUUID().toString().substring(0, 8);
       return new TemplateSource(
           new Templates(templates),
-          new InstanceLists(api, connection, once ? null : clientName, InstanceLists.Pace.DEFAULT),
+          new InstanceLists(agent, once ? null : subscriber, InstanceLists.Pace.DEFAULT),
           values,
           files,
           terminal::warn);
     }
     if (values == null) {
-      String folder = prefix == null || prefix.isEmpty() ? "" : prefix.replaceFirst("/?$", "/");
-      reader.labels.add(SyncedFolder.label(folder));
-      return new FolderSource(api, connection, this::identify, folder);
+      return new FolderSource(agent.folder(folder()), folder());
     }
     PropertyForm as =
         PropertyForm.named(Objects.requireNonNullElse(form, "properties"))
@@ -192,13 +202,8 @@ public final class SyncCommand implements Callable<Integer> {
         values, as, reader.validEnvPrefix(), Objects.requireNonNullElse(file, as.fileName()));
   }
 
-  private AppValues appValues(ApiClient api, String name) {
-    return new AppValues(
-        api,
-        connection,
-        name,
-        () -> reader.effective(connection, name, clientName),
-        keepsReferences ? null : this::environment);
+  private AppValues appValues(Agent agent, String name) {
+    return new AppValues(agent, name, reader, List.of(), keepsReferences ? null : this::environment);
   }
 
   /** Looks up a referenced key, and warns once if it looks like a variable that is not set. */
@@ -211,10 +216,6 @@ public final class SyncCommand implements Callable<Integer> {
               + " is not set here, so its default applies if it has one. If the application's environment sets it, use --keep-references.");
     }
     return value;
-  }
-
-  private ApiRequest identify(ApiRequest request) {
-    return reader.identify(request, clientName);
   }
 
   private static Set<PosixFilePermission> permissions(String mode) {

@@ -1,5 +1,6 @@
 package dev.muster.cli.sync;
 
+import dev.muster.client.internal.agent.Agent;
 import java.io.IOException;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -29,14 +30,11 @@ interface SyncSource extends AutoCloseable {
    */
   Snapshot read(boolean isLocal) throws IOException, InterruptedException;
 
-  /** Fails if a cluster's first snapshot lacks the items that the user has asked for. */
-  void requireItems(Snapshot snapshot);
-
   /** Records that the program uses the files of the last snapshot. */
   default void markApplied() throws InterruptedException {}
 
   /** Long-polls once, and returns whether the last snapshot may be out of date. */
-  boolean awaitChange() throws IOException, InterruptedException;
+  boolean awaitChange(Agent agent) throws InterruptedException;
 
   @Override
   default void close() {}

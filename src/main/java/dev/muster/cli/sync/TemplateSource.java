@@ -1,21 +1,18 @@
 package dev.muster.cli.sync;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.muster.cli.api.ApiClient;
 import dev.muster.cli.api.CliException;
 import dev.muster.cli.sync.InstanceLists.Query;
+import dev.muster.client.internal.agent.Agent;
 import dev.muster.concurrent.ExponentialBackoff;
-import dev.muster.concurrent.Threads;
 import dev.muster.format.Property;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.ExecutorCompletionService;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Future;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -68,7 +65,7 @@ final class TemplateSource implements SyncSource {
   public Snapshot read(boolean isLocal) throws IOException, InterruptedException {
     attempts++;
     lists.refresh();
-    AppValues.Reading reading = values == null ? null : values.refresh();
+    AppValues.Reading reading = values == null ? null : values.read(false);
     Map<String, Long> revisions = reading == null ? Map.of() : reading.response().revisions();
     SecretMask mask = reading == null ? SecretMask.NONE : reading.mask();
     if (reading != null && reading.problem() != null) {
@@ -93,7 +90,7 @@ final class TemplateSource implements SyncSource {
               new Templates.Data() {
                 @Override
                 public List<Map<String, Object>> instances(Query query) {
-                  return used.computeIfAbsent(query, first -> instances.of(query, listed(query)));
+                  return used.computeIfAbsent(query, first -> instances.of(query, lists.get(query)));
                 }
 
                 @Override
@@ -129,15 +126,7 @@ final class TemplateSource implements SyncSource {
     return !lists.wasApplied(query)
         && Objects.requireNonNull(used.get(query)).isEmpty()
         && (lists.isAbsent(query)
-            || listed(query).stream().anyMatch(TemplateInstances::getsTraffic));
-  }
-
-  private List<JsonNode> listed(Query query) {
-    try {
-      return lists.get(query);
-    } catch (IOException e) {
-      throw CliException.of(e);
-    }
+            || lists.get(query).stream().anyMatch(TemplateInstances::getsTraffic));
   }
 
   private static @Nullable String valueOf(AppValues.@Nullable Reading reading, String key) {
@@ -153,13 +142,6 @@ final class TemplateSource implements SyncSource {
   }
 
   @Override
-  public void requireItems(Snapshot snapshot) {
-    if (values != null) {
-      values.requireItems(snapshot.revisions());
-    }
-  }
-
-  @Override
   public void markApplied() throws InterruptedException {
     lists.markApplied(used.keySet(), changesFiles);
     hasStarted = true;
@@ -168,31 +150,20 @@ final class TemplateSource implements SyncSource {
 
   /** Also asks for a new snapshot after an idle poll, so that host names are resolved again. */
   @Override
-  public boolean awaitChange() throws InterruptedException {
+  public boolean awaitChange(Agent agent) throws InterruptedException {
     if (attempts > 0) {
       // The check or the reload has failed, and a poll for the unconfirmed lists would not wait.
       Thread.sleep(ExponentialBackoff.pauseMillis(attempts, 1_000, 8_000));
       return true;
     }
-    ExecutorService threads = Threads.cachedPool("muster-wait");
-    try {
-      var polls = new ExecutorCompletionService<Boolean>(threads);
-      for (var poll : lists.polls()) {
-        var _ = polls.submit(poll);
-      }
-      if (values != null) {
-        var _ = polls.submit(values::awaitChange);
-      }
-      Future<Boolean> first = polls.poll(WAIT_SECONDS_MAX, TimeUnit.SECONDS);
-      if (first != null) {
-        first.get();
-      }
-      return true;
-    } catch (ExecutionException e) {
-      throw CliException.of(Objects.requireNonNullElse(e.getCause(), e));
-    } finally {
-      threads.shutdownNow();
+    List<CompletableFuture<Boolean>> polls = new ArrayList<>(lists.poll());
+    if (values != null) {
+      polls.addAll(values.poll());
     }
+    polls.add(
+        new CompletableFuture<Boolean>().completeOnTimeout(true, WAIT_SECONDS_MAX, TimeUnit.SECONDS));
+    agent.awaitChange(polls);
+    return true;
   }
 
   @Override

@@ -82,7 +82,7 @@ class RunCommandTest extends CliFixture {
                 "--cache-dir=" + directory.resolve("cache"),
                 "--port=" + proxy.port(),
                 "--health=/healthz",
-                "--drain-timeout=0"),
+                "--drain-timeout=1"),
             Stream.of(more))
         .toArray(String[]::new);
   }
@@ -207,7 +207,8 @@ class RunCommandTest extends CliFixture {
     proxy.permits =
         consent -> proxy.consents.stream().noneMatch(each -> each.path("exiting").asBoolean());
     put("web.properties", "pool=2");
-    await(true, () -> proxy.requests.contains("DELETE drain"));
+    await(true, () -> proxy.consents.stream().anyMatch(each -> each.path("exiting").asBoolean()));
+    await(true, () -> proxy.requests.lastIndexOf("DELETE drain") > proxy.requests.indexOf("PUT drain"));
     await(false, () -> proxy.consents.get(proxy.consents.size() - 1).path("exiting").asBoolean());
     await(1, this::passing);
     assertEquals(List.of("1"), starts());
@@ -221,7 +222,7 @@ class RunCommandTest extends CliFixture {
     put("web.properties", "pool=2");
     proxy.isDown = true;
     start();
-    await(true, () -> log.toString(UTF_8).contains("Cannot register"));
+    await(true, () -> log.toString(UTF_8).contains("could not be registered"));
 
     proxy.isDown = false;
     await(1, this::passing);

@@ -1,7 +1,10 @@
 package dev.muster.client;
 
+<<<<<<< HEAD
 import dev.muster.client.internal.Log;
 import dev.muster.client.internal.concurrent.Timer;
+=======
+>>>>>>> work-e
 import dev.muster.client.internal.transport.Call;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
@@ -54,32 +57,14 @@ final class InstanceRegistrations {
             "this client has registered " + name + " already: close that registration first");
       }
     }
-    CompletableFuture<Registration.State> first = new CompletableFuture<>();
-    Timer.Task timeout =
-        context
-            .timer()
-            .after(
-                context.operationTimeoutMillis(), () -> first.complete(Registration.State.PENDING));
-    var unused =
-        registration
-            .firstResult()
-            .whenComplete((state, failure) -> {
-              if (failure == null) {
-                first.complete(state);
-              } else {
-                first.completeExceptionally(failure);
-              }
-            });
-    registration.start();
     try {
-      if (Futures.join(first) == Registration.State.PENDING) {
+      Registration.State first = Futures.join(registration.start(context.operationTimeoutMillis()));
+      if (first == Registration.State.PENDING) {
         LOG.log(Level.WARNING, registration + " is not registered yet; retrying in the background");
       }
     } catch (MusterException e) {
       var unusedClosing = registration.closeAsync();
       throw e;
-    } finally {
-      timeout.cancel();
     }
     return registration;
   }
