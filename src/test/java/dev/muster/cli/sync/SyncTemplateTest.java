@@ -200,13 +200,13 @@ class SyncTemplateTest extends CliFixture {
     ok("config", "put", "edge.properties", file("values", "service=cart\n"));
     start("{#for it in service(config('service'))}{it.id}{/for}", "--app=edge", "--client-name=edge-1", "--", "true");
     awaitFailures("no instance of [cart]", 2);
-    System.out.println("ZZ1 " + run(new ByteArrayOutputStream(), "app", "status", "edge") + given().get("/api/v1/overview").asString());
+    System.out.println("ZZ1 " + run(new ByteArrayOutputStream(), "app", "status", "edge") + given().get("/api/v1/problems").asString());
     register("a", Map.of());
     awaitContent("out/f", "a");
     Thread.sleep(1500);
     ok("config", "put", "edge.properties", file("values", "service=pay\n"), "--bake=0s");
     awaitFailures("no instance of [pay]", 2);
-    System.out.println("ZZ2 " + run(new ByteArrayOutputStream(), "app", "status", "edge") + given().get("/api/v1/overview").asString());
+    System.out.println("ZZ2 " + run(new ByteArrayOutputStream(), "app", "status", "edge") + given().get("/api/v1/problems").asString());
   }
 
   @Test

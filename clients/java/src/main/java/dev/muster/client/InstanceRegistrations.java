@@ -1,10 +1,6 @@
 package dev.muster.client;
 
-<<<<<<< HEAD
 import dev.muster.client.internal.Log;
-import dev.muster.client.internal.concurrent.Timer;
-=======
->>>>>>> work-e
 import dev.muster.client.internal.transport.Call;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
