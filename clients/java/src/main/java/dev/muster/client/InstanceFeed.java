@@ -28,7 +28,7 @@ final class InstanceFeed implements Feed<ResourceSnapshot> {
   private Timer.Task keepAlive = () -> {};
   private boolean isClosed;
 
-  /** Takes an empty name if drains must not wait for this feed. */
+  /** Takes an empty name for a feed that is only read, and that drains must not wait for. */
   InstanceFeed(FeedRequests requests, String path, String subscriber) {
     this.requests = requests;
     this.path = path;
@@ -79,6 +79,9 @@ final class InstanceFeed implements Feed<ResourceSnapshot> {
   }
 
   private Call request(ResourceSnapshot known) {
+    if (subscriber.isEmpty()) {
+      return FeedRequests.anonymous(path); // An ETag alone would subscribe the host's address.
+    }
     Call call = Call.get(path).withHeader(Call.CLIENT, subscriber).unlessAt(known.modified());
     return known.exists() ? call.inCluster(known.cluster()) : call;
   }
