@@ -4,6 +4,7 @@ import dev.muster.cli.api.CliException;
 import dev.muster.cli.api.ConnectionOptions;
 import dev.muster.cli.api.ExitCodes;
 import dev.muster.cli.output.Terminal;
+import dev.muster.cli.process.SignalHandlers;
 import dev.muster.cli.reader.ReaderOptions;
 import dev.muster.client.internal.agent.Agent;
 import dev.muster.config.harm.SyncedFolder;
@@ -96,7 +97,7 @@ public final class SyncCommand implements Callable<Integer> {
   @Option(
       names = "--mode",
       paramLabel = "OCTAL",
-      description = "File permissions. Default: 640, or less if the file has less.")
+      description = "File permissions. Default: those of the existing file, or 640.")
   @Nullable String mode;
 
   @Option(
@@ -131,6 +132,7 @@ public final class SyncCommand implements Callable<Integer> {
     var files =
         new SyncDirectory(
             directory,
+            owner(),
             permissions(Objects.requireNonNullElse(mode, "640")),
             mode != null,
             terminal::note);
@@ -139,19 +141,42 @@ public final class SyncCommand implements Callable<Integer> {
       reader.labels.add(SyncedFolder.label(folder()));
     }
     try (Agent agent = connection.openAgent(clientName, reader.labels, terminal::note);
-        SyncSource source = source(agent, files)) {
+        SyncSource source = source(agent, files);
+        var signals = new SignalHandlers()) {
       var loop =
           new SyncLoop(agent, source, installer, new DeliveryReports(agent), lock, terminal::note);
       if (once) {
         return loop.update() ? 0 : ExitCodes.CHECK_FAILED;
       }
+      signals.add("HUP", () -> readTemplatesAgain(source));
       loop.follow();
       return 0;
     }
   }
 
+  /** Describes what the files are made from, which differs between commands in one directory. */
+  private String owner() {
+    if (!templates.isEmpty()) {
+      return "templates " + templates.stream().map(Path::getFileName).sorted().toList();
+    }
+    return app != null
+        ? "app %s %s %s".formatted(app, form, file)
+        : "folder %s %s".formatted(connection.namespace(), folder());
+  }
+
   private String folder() {
     return prefix == null || prefix.isEmpty() ? "" : prefix.replaceFirst("/?$", "/");
+  }
+
+  private void readTemplatesAgain(SyncSource source) {
+    try {
+      if (source instanceof TemplateSource rendering) {
+        rendering.replaceTemplates(new Templates(templates));
+        terminal.note("Read the templates again.");
+      }
+    } catch (CliException | IOException e) {
+      terminal.note("Keeping the previous templates: " + CliException.of(e).getMessage());
+    }
   }
 
   private void requireMatchingOptions() {

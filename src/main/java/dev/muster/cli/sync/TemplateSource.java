@@ -9,9 +9,11 @@ import dev.muster.format.Property;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -25,7 +27,7 @@ final class TemplateSource implements SyncSource {
   /** Longer than a long poll. It ends the wait of templates that use nothing. */
   private static final long WAIT_SECONDS_MAX = 60;
 
-  private final Templates templates;
+  private volatile Templates templates;
   private final InstanceLists lists;
   private final @Nullable AppValues values;
   private final SyncDirectory directory;
@@ -34,6 +36,12 @@ final class TemplateSource implements SyncSource {
 
   /** The lists in the last snapshot, as the templates have seen them. */
   private final Map<Query, List<Map<String, Object>>> used = new HashMap<>();
+
+  /** The configuration values in the last snapshot. Other secrets cannot be in its files. */
+  private final Set<String> usedValues = new HashSet<>();
+
+  /** Completes once the templates are newer than the last snapshot. */
+  private volatile CompletableFuture<Boolean> newTemplates = new CompletableFuture<>();
 
   private boolean changesFiles;
   private boolean hasStarted;
@@ -60,10 +68,17 @@ final class TemplateSource implements SyncSource {
     this.instances = new TemplateInstances(TemplateInstances::lookUp, warnings);
   }
 
+  /** Uses other templates from now on, and ends the wait for a change. Any thread may call it. */
+  void replaceTemplates(Templates next) {
+    templates = next;
+    newTemplates.complete(true);
+  }
+
   /** Always needs a quorum, because a stale list could lack the instances that are running. */
   @Override
   public Snapshot read(boolean isLocal) throws IOException, InterruptedException {
     attempts++;
+    newTemplates = new CompletableFuture<>();
     lists.refresh();
     AppValues.Reading reading = values == null ? null : values.read(false);
     Map<String, Long> revisions = reading == null ? Map.of() : reading.response().revisions();
@@ -72,7 +87,9 @@ final class TemplateSource implements SyncSource {
       return new Snapshot(Map.of(), revisions, reading.problem());
     }
     try {
-      return new Snapshot(render(reading), revisions, null, mask);
+      Templates.Rendered rendered = render(reading);
+      return new Snapshot(
+          rendered.files(), revisions, null, mask.retaining(usedValues), rendered.generation());
     } catch (CliException e) {
       if (e.isTransient() || e.hasCode(ApiClient.WRONG_CLUSTER)) {
         throw e;
@@ -81,11 +98,12 @@ final class TemplateSource implements SyncSource {
     }
   }
 
-  private Map<String, byte[]> render(AppValues.@Nullable Reading reading) throws IOException {
+  private Templates.Rendered render(AppValues.@Nullable Reading reading) throws IOException {
     used.clear();
-    Map<String, byte[]> files;
+    usedValues.clear();
+    Templates.Rendered rendered;
     try {
-      files =
+      rendered =
           templates.render(
               new Templates.Data() {
                 @Override
@@ -94,14 +112,20 @@ final class TemplateSource implements SyncSource {
                 }
 
                 @Override
-                public @Nullable String value(String key) {
-                  return valueOf(reading, key);
+                public @Nullable Property property(String key) {
+                  return propertyOf(reading, key);
                 }
-              });
+
+                @Override
+                public Set<String> keys() {
+                  return reading == null ? Set.of() : reading.properties().keySet();
+                }
+              },
+              directory.salt());
     } finally {
       instances.forgetUnused();
     }
-    boolean replacesFile = directory.wouldReplace(files);
+    boolean replacesFile = directory.wouldReplace(rendered.files());
     if (replacesFile && !used.isEmpty() && used.keySet().stream().allMatch(this::looksWrong)) {
       // At the start, wait as for an unavailable server. Later, a change has probably caused this.
       throw new CliException(
@@ -114,7 +138,7 @@ final class TemplateSource implements SyncSource {
         .filter(lists::isAbsent)
         .forEach(query -> warnings.accept("The service " + query.service() + " has no instances."));
     changesFiles = replacesFile || directory.isReloadPending() || directory.isUnused();
-    return files;
+    return rendered;
   }
 
   /**
@@ -129,7 +153,7 @@ final class TemplateSource implements SyncSource {
             || lists.get(query).stream().anyMatch(TemplateInstances::getsTraffic));
   }
 
-  private static @Nullable String valueOf(AppValues.@Nullable Reading reading, String key) {
+  private @Nullable Property propertyOf(AppValues.@Nullable Reading reading, String key) {
     if (reading == null) {
       throw new CliException("config('" + key + "') requires --app.", 422);
     }
@@ -138,7 +162,10 @@ final class TemplateSource implements SyncSource {
       throw new CliException(reading.response().describeUnresolved(key, reference), 422);
     }
     Property property = reading.properties().get(key);
-    return property == null ? null : property.value();
+    if (property != null) {
+      usedValues.add(property.value());
+    }
+    return property;
   }
 
   @Override
@@ -160,8 +187,7 @@ final class TemplateSource implements SyncSource {
     if (values != null) {
       polls.addAll(values.poll());
     }
-    polls.add(
-        new CompletableFuture<Boolean>().completeOnTimeout(true, WAIT_SECONDS_MAX, TimeUnit.SECONDS));
+    polls.add(newTemplates.copy().completeOnTimeout(true, WAIT_SECONDS_MAX, TimeUnit.SECONDS));
     agent.awaitChange(polls);
     return true;
   }
