@@ -6,9 +6,10 @@ import dev.muster.store.core.State;
 
 /** Imports classes for ArchUnit's rules. */
 final class ImportedClasses {
-  /** The server's classes, without tests and libraries. The import takes seconds. */
+  /** The server's classes, without tests, libraries and the Java client. The import takes seconds. */
   static final JavaClasses MAIN =
       new ClassFileImporter()
+          .withImportOption(location -> !location.contains("/dev/muster/client/"))
           .importUrl(State.class.getProtectionDomain().getCodeSource().getLocation());
 
   private ImportedClasses() {}

@@ -1,22 +1,20 @@
 package dev.muster.cli.sync;
 
-import dev.muster.cli.api.ApiClient;
-import dev.muster.cli.api.ApiRequest;
-import dev.muster.cli.api.CliException;
-import dev.muster.cli.api.ConnectionOptions;
 import dev.muster.cli.reader.ApplicationTypo;
 import dev.muster.cli.reader.EffectiveResponse;
+import dev.muster.cli.reader.ReaderOptions;
+import dev.muster.client.internal.agent.Agent;
+import dev.muster.client.internal.agent.Feed;
 import dev.muster.config.effective.merge.ReferenceResolver;
 import dev.muster.error.MusterException;
 import dev.muster.format.Property;
-import java.io.IOException;
-import java.util.Map;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -49,65 +47,44 @@ final class AppValues {
     }
   }
 
-  private final ApiClient api;
-  private final ConnectionOptions connection;
+  private final Agent agent;
   private final String app;
-  private final Supplier<ApiRequest> request;
+  private final ReaderOptions reader;
+  private final Feed<Agent.Effective> feed;
   private final @Nullable Function<String, Optional<String>> environment;
   private boolean isNameChecked;
-  private @Nullable Reading last;
 
   /**
    * Creates a reader.
    *
-   * @param request reads the configuration
+   * @param envFiles items that the same client reads as env files. They are left out here
    * @param environment looks up a key that no item defines; null leaves all references as written
    */
   AppValues(
-      ApiClient api,
-      ConnectionOptions connection,
+      Agent agent,
       String app,
-      Supplier<ApiRequest> request,
+      ReaderOptions reader,
+      List<String> envFiles,
       @Nullable Function<String, Optional<String>> environment) {
-    this.api = api;
-    this.connection = connection;
+    this.agent = agent;
     this.app = app;
-    // The server resolves references too, so that it reports a canary with a cycle as failed.
-    this.request = () -> request.get().param("resolve", environment != null);
+    this.reader = reader;
+    this.feed = reader.effective(agent, app, envFiles, environment != null);
     this.environment = environment;
   }
 
-  /** Reads the configuration. The first read fails if the application's name looks misspelt. */
+  /** Reads the configuration. The first read fails if a name looks misspelt. */
   Reading read(boolean isLocal) {
-    var response = EffectiveResponse.of(api.send(isLocal ? request.get().local() : request.get()));
+    var response = EffectiveResponse.of(feed.read(isLocal));
     if (!isNameChecked) {
-      ApplicationTypo.check(api, connection, app, response.revisions().keySet());
+      ApplicationTypo.check(agent, app, reader, response.revisions().keySet());
       isNameChecked = true;
     }
-    last = resolve(response);
-    return last;
+    return resolve(response);
   }
 
-  /** Like {@link #read}, but loads the content only if it has changed. */
-  Reading refresh() throws IOException {
-    Reading known = last;
-    return known == null
-            || !known.response.cluster().equals(api.cluster())
-            || api.isModified(request.get(), known.response.etag())
-        ? read(false)
-        : known;
-  }
-
-  /** Long-polls once, and returns whether the last reading is out of date. */
-  boolean awaitChange() throws IOException {
-    return api.isModified(request.get().waiting(30), Objects.requireNonNull(last).response.etag());
-  }
-
-  void requireItems(Map<String, Long> revisions) {
-    if (revisions.isEmpty()) {
-      throw new CliException(
-          "No item configures '" + app + "' in namespace '" + connection.namespace() + "'.");
-    }
+  List<CompletableFuture<Boolean>> poll() {
+    return feed.poll();
   }
 
   private Reading resolve(EffectiveResponse response) {

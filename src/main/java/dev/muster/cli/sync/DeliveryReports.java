@@ -1,75 +1,63 @@
 package dev.muster.cli.sync;
 
-import dev.muster.cli.api.ApiClient;
-import dev.muster.cli.api.ApiRequest;
-import dev.muster.cli.api.CliException;
-import dev.muster.cli.api.ConnectionOptions;
+import dev.muster.client.internal.agent.Agent;
+import dev.muster.client.internal.agent.Verdict;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.function.Consumer;
-import java.util.function.UnaryOperator;
-import org.jspecify.annotations.Nullable;
 
-/** Tells the cluster which revisions of its items the files have. */
+/** Decides which items answer for the result of an update, and reports that. */
 final class DeliveryReports {
-  private final ApiClient api;
-  private final ConnectionOptions connection;
-  private final UnaryOperator<ApiRequest> identify;
-  private final Consumer<String> notes;
+  private final Agent agent;
 
-  /** Each item's last reported revision, or 0 after a failure. */
-  private final Map<String, Long> applied = new HashMap<>();
+  /** The revisions in the files. */
+  private Map<String, Long> installed = Map.of();
 
-  /** The items whose last report was that the application needs a restart. */
+  /** The cluster that those revisions belong to. */
+  private String cluster = "";
+
+  /** The items that have changed since the files were those that the program started with. */
   private final Set<String> awaitingRestart = new HashSet<>();
 
-  DeliveryReports(
-      ApiClient api,
-      ConnectionOptions connection,
-      UnaryOperator<ApiRequest> identify,
-      Consumer<String> notes) {
-    this.api = api;
-    this.connection = connection;
-    this.identify = identify;
-    this.notes = notes;
-  }
-
-  /** Reports every item again next time, because the servers belong to another cluster. */
-  void reset() {
-    applied.replaceAll((item, revision) -> 0L);
+  DeliveryReports(Agent agent) {
+    this.agent = agent;
   }
 
   /**
-   * Reports the result for each new revision, so that a failure halts its rollout. A failure before
-   * the first success is not reported: the application may not have started yet.
+   * Reports a failure for each new revision, which halts its rollout. A failure before the first
+   * success is not reported: the application may not have started yet.
    */
-  void report(Map<String, Long> revisions, @Nullable String failure, boolean needsRestart) {
-    if (failure != null && applied.isEmpty()) {
+  void reportFailure(Map<String, Long> revisions, String reason) {
+    if (installed.isEmpty()) {
       return;
     }
-    if (!needsRestart) {
-      applied.keySet().removeAll(awaitingRestart);
+    changes(revisions)
+        .forEach((item, revision) ->
+            agent.report(agent.cluster(), item, revision, Verdict.failed(reason)));
+  }
+
+  /** Reports that the files have these revisions. */
+  void reportInstalled(Map<String, Long> revisions, boolean needsRestart) {
+    if (needsRestart) {
+      awaitingRestart.addAll(changes(revisions).keySet());
+    } else {
       awaitingRestart.clear();
     }
-    try {
-      revisions.forEach((item, revision) -> {
-        if (!revision.equals(applied.get(item))) {
-          api.json(
-              identify
-                  .apply(connection.itemRequest("PUT", "reports", item))
-                  .param("revision", revision)
-                  .param("failed", failure)
-                  .param("restart", needsRestart ? "true" : null));
-          applied.put(item, failure == null ? revision : 0);
-          if (needsRestart) {
-            awaitingRestart.add(item);
-          }
-        }
-      });
-    } catch (CliException e) {
-      notes.accept("Cannot report the delivery: " + e.getMessage());
+    installed = revisions;
+    cluster = agent.cluster();
+    revisions.forEach((item, revision) -> {
+      var verdict = Verdict.valid(awaitingRestart.contains(item), false, List.of(), List.of());
+      agent.report(cluster, item, revision, verdict);
+    });
+  }
+
+  private Map<String, Long> changes(Map<String, Long> revisions) {
+    Map<String, Long> changes = new HashMap<>(revisions);
+    if (cluster.equals(agent.cluster())) {
+      installed.forEach(changes::remove);
     }
+    return changes;
   }
 }

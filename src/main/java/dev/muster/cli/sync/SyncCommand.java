@@ -1,12 +1,12 @@
 package dev.muster.cli.sync;
 
-import dev.muster.cli.api.ApiClient;
-import dev.muster.cli.api.ApiRequest;
 import dev.muster.cli.api.CliException;
 import dev.muster.cli.api.ConnectionOptions;
 import dev.muster.cli.api.ExitCodes;
 import dev.muster.cli.output.Terminal;
+import dev.muster.cli.process.SignalHandlers;
 import dev.muster.cli.reader.ReaderOptions;
+import dev.muster.client.internal.agent.Agent;
 import dev.muster.config.harm.SyncedFolder;
 import dev.muster.format.edit.EnvText;
 import dev.muster.format.edit.PropertyForm;
@@ -97,7 +97,7 @@ public final class SyncCommand implements Callable<Integer> {
   @Option(
       names = "--mode",
       paramLabel = "OCTAL",
-      description = "File permissions. Default: 640, or less if the file has less.")
+      description = "File permissions. Default: those of the existing file, or 640.")
   @Nullable String mode;
 
   @Option(
@@ -127,20 +127,55 @@ public final class SyncCommand implements Callable<Integer> {
   @Override
   public Integer call() throws IOException, InterruptedException {
     requireMatchingOptions();
-    ApiClient api = connection.open();
     Duration timeout = Duration.ofSeconds(timeoutSeconds);
     FileCheck fileCheck = check == null ? null : new FileCheck(check, timeout);
     var files =
         new SyncDirectory(
             directory,
+            owner(),
             permissions(Objects.requireNonNullElse(mode, "640")),
             mode != null,
             terminal::note);
     var installer = new FileInstaller(files, fileCheck, command, timeout, terminal);
-    var reports = new DeliveryReports(api, connection, this::identify, terminal::note);
-    try (SyncSource source = source(api, files)) {
-      var loop = new SyncLoop(api, connection, source, installer, reports, lock, terminal::note);
-      return loop.run(once) ? 0 : ExitCodes.CHECK_FAILED;
+    if (templates.isEmpty() && app == null) {
+      reader.labels.add(SyncedFolder.label(folder()));
+    }
+    try (Agent agent = connection.openAgent(clientName, reader.labels, terminal::note);
+        SyncSource source = source(agent, files);
+        var signals = new SignalHandlers()) {
+      var loop =
+          new SyncLoop(agent, source, installer, new DeliveryReports(agent), lock, terminal::note);
+      if (once) {
+        return loop.update() ? 0 : ExitCodes.CHECK_FAILED;
+      }
+      signals.add("HUP", () -> readTemplatesAgain(source));
+      loop.follow();
+      return 0;
+    }
+  }
+
+  /** Describes what the files are made from, which differs between commands in one directory. */
+  private String owner() {
+    if (!templates.isEmpty()) {
+      return "templates " + templates.stream().map(Path::getFileName).sorted().toList();
+    }
+    return app != null
+        ? "app %s %s %s".formatted(app, form, file)
+        : "folder %s %s".formatted(connection.namespace(), folder());
+  }
+
+  private String folder() {
+    return prefix == null || prefix.isEmpty() ? "" : prefix.replaceFirst("/?$", "/");
+  }
+
+  private void readTemplatesAgain(SyncSource source) {
+    try {
+      if (source instanceof TemplateSource rendering) {
+        rendering.replaceTemplates(new Templates(templates));
+        terminal.note("Read the templates again.");
+      }
+    } catch (CliException | IOException e) {
+      terminal.note("Keeping the previous templates: " + CliException.of(e).getMessage());
     }
   }
 
@@ -169,20 +204,20 @@ public final class SyncCommand implements Callable<Integer> {
     }
   }
 
-  private SyncSource source(ApiClient api, SyncDirectory files) throws IOException {
-    AppValues values = app == null ? null : appValues(api, app);
+  private SyncSource source(Agent agent, SyncDirectory files) throws IOException {
+    AppValues values = app == null ? null : appValues(agent, app);
     if (!templates.isEmpty()) {
+      // Hosts with one name would confirm drains for each other.
+      String subscriber = clientName + "-" + UUID.randomUUID().toString().substring(0, 8);
       return new TemplateSource(
           new Templates(templates),
-          new InstanceLists(api, connection, once ? null : clientName, InstanceLists.Pace.DEFAULT),
+          new InstanceLists(agent, once ? null : subscriber, InstanceLists.Pace.DEFAULT),
           values,
           files,
           terminal::warn);
     }
     if (values == null) {
-      String folder = prefix == null || prefix.isEmpty() ? "" : prefix.replaceFirst("/?$", "/");
-      reader.labels.add(SyncedFolder.label(folder));
-      return new FolderSource(api, connection, this::identify, folder);
+      return new FolderSource(agent.folder(folder()), folder());
     }
     PropertyForm as =
         PropertyForm.named(Objects.requireNonNullElse(form, "properties"))
@@ -192,13 +227,8 @@ public final class SyncCommand implements Callable<Integer> {
         values, as, reader.validEnvPrefix(), Objects.requireNonNullElse(file, as.fileName()));
   }
 
-  private AppValues appValues(ApiClient api, String name) {
-    return new AppValues(
-        api,
-        connection,
-        name,
-        () -> reader.effective(connection, name, clientName),
-        keepsReferences ? null : this::environment);
+  private AppValues appValues(Agent agent, String name) {
+    return new AppValues(agent, name, reader, List.of(), keepsReferences ? null : this::environment);
   }
 
   /** Looks up a referenced key, and warns once if it looks like a variable that is not set. */
@@ -211,10 +241,6 @@ public final class SyncCommand implements Callable<Integer> {
               + " is not set here, so its default applies if it has one. If the application's environment sets it, use --keep-references.");
     }
     return value;
-  }
-
-  private ApiRequest identify(ApiRequest request) {
-    return reader.identify(request, clientName);
   }
 
   private static Set<PosixFilePermission> permissions(String mode) {

@@ -1,5 +1,6 @@
 package dev.muster.cli.sync;
 
+import dev.muster.client.internal.agent.Agent;
 import java.io.IOException;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -11,12 +12,22 @@ interface SyncSource extends AutoCloseable {
    *
    * @param problem why these revisions cannot be written as files, in which case there are none
    * @param mask hides the files' secrets in the output of the check and the reload command
+   * @param generation what the program serves once it has loaded the files
    */
   record Snapshot(
       Map<String, byte[]> files,
       Map<String, Long> revisions,
       @Nullable String problem,
-      SecretMask mask) {
+      SecretMask mask,
+      Generation generation) {
+    Snapshot(
+        Map<String, byte[]> files,
+        Map<String, Long> revisions,
+        @Nullable String problem,
+        SecretMask mask) {
+      this(files, revisions, problem, mask, Generation.NONE);
+    }
+
     Snapshot(Map<String, byte[]> files, Map<String, Long> revisions, @Nullable String problem) {
       this(files, revisions, problem, SecretMask.NONE);
     }
@@ -29,14 +40,11 @@ interface SyncSource extends AutoCloseable {
    */
   Snapshot read(boolean isLocal) throws IOException, InterruptedException;
 
-  /** Fails if a cluster's first snapshot lacks the items that the user has asked for. */
-  void requireItems(Snapshot snapshot);
-
   /** Records that the program uses the files of the last snapshot. */
   default void markApplied() throws InterruptedException {}
 
   /** Long-polls once, and returns whether the last snapshot may be out of date. */
-  boolean awaitChange() throws IOException, InterruptedException;
+  boolean awaitChange(Agent agent) throws InterruptedException;
 
   @Override
   default void close() {}

@@ -1,21 +1,20 @@
 package dev.muster.cli.sync;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.muster.cli.api.ApiClient;
 import dev.muster.cli.api.CliException;
 import dev.muster.cli.sync.InstanceLists.Query;
+import dev.muster.client.internal.agent.Agent;
 import dev.muster.concurrent.ExponentialBackoff;
-import dev.muster.concurrent.Threads;
 import dev.muster.format.Property;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.ExecutorCompletionService;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Future;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -28,7 +27,7 @@ final class TemplateSource implements SyncSource {
   /** Longer than a long poll. It ends the wait of templates that use nothing. */
   private static final long WAIT_SECONDS_MAX = 60;
 
-  private final Templates templates;
+  private volatile Templates templates;
   private final InstanceLists lists;
   private final @Nullable AppValues values;
   private final SyncDirectory directory;
@@ -37,6 +36,12 @@ final class TemplateSource implements SyncSource {
 
   /** The lists in the last snapshot, as the templates have seen them. */
   private final Map<Query, List<Map<String, Object>>> used = new HashMap<>();
+
+  /** The configuration values in the last snapshot. Other secrets cannot be in its files. */
+  private final Set<String> usedValues = new HashSet<>();
+
+  /** Completes once the templates are newer than the last snapshot. */
+  private volatile CompletableFuture<Boolean> newTemplates = new CompletableFuture<>();
 
   private boolean changesFiles;
   private boolean hasStarted;
@@ -63,19 +68,28 @@ final class TemplateSource implements SyncSource {
     this.instances = new TemplateInstances(TemplateInstances::lookUp, warnings);
   }
 
+  /** Uses other templates from now on, and ends the wait for a change. Any thread may call it. */
+  void replaceTemplates(Templates next) {
+    templates = next;
+    newTemplates.complete(true);
+  }
+
   /** Always needs a quorum, because a stale list could lack the instances that are running. */
   @Override
   public Snapshot read(boolean isLocal) throws IOException, InterruptedException {
     attempts++;
+    newTemplates = new CompletableFuture<>();
     lists.refresh();
-    AppValues.Reading reading = values == null ? null : values.refresh();
+    AppValues.Reading reading = values == null ? null : values.read(false);
     Map<String, Long> revisions = reading == null ? Map.of() : reading.response().revisions();
     SecretMask mask = reading == null ? SecretMask.NONE : reading.mask();
     if (reading != null && reading.problem() != null) {
       return new Snapshot(Map.of(), revisions, reading.problem());
     }
     try {
-      return new Snapshot(render(reading), revisions, null, mask);
+      Templates.Rendered rendered = render(reading);
+      return new Snapshot(
+          rendered.files(), revisions, null, mask.retaining(usedValues), rendered.generation());
     } catch (CliException e) {
       if (e.isTransient() || e.hasCode(ApiClient.WRONG_CLUSTER)) {
         throw e;
@@ -84,27 +98,34 @@ final class TemplateSource implements SyncSource {
     }
   }
 
-  private Map<String, byte[]> render(AppValues.@Nullable Reading reading) throws IOException {
+  private Templates.Rendered render(AppValues.@Nullable Reading reading) throws IOException {
     used.clear();
-    Map<String, byte[]> files;
+    usedValues.clear();
+    Templates.Rendered rendered;
     try {
-      files =
+      rendered =
           templates.render(
               new Templates.Data() {
                 @Override
                 public List<Map<String, Object>> instances(Query query) {
-                  return used.computeIfAbsent(query, first -> instances.of(query, listed(query)));
+                  return used.computeIfAbsent(query, first -> instances.of(query, lists.get(query)));
                 }
 
                 @Override
-                public @Nullable String value(String key) {
-                  return valueOf(reading, key);
+                public @Nullable Property property(String key) {
+                  return propertyOf(reading, key);
                 }
-              });
+
+                @Override
+                public Set<String> keys() {
+                  return reading == null ? Set.of() : reading.properties().keySet();
+                }
+              },
+              directory.salt());
     } finally {
       instances.forgetUnused();
     }
-    boolean replacesFile = directory.wouldReplace(files);
+    boolean replacesFile = directory.wouldReplace(rendered.files());
     if (replacesFile && !used.isEmpty() && used.keySet().stream().allMatch(this::looksWrong)) {
       // At the start, wait as for an unavailable server. Later, a change has probably caused this.
       throw new CliException(
@@ -117,7 +138,7 @@ final class TemplateSource implements SyncSource {
         .filter(lists::isAbsent)
         .forEach(query -> warnings.accept("The service " + query.service() + " has no instances."));
     changesFiles = replacesFile || directory.isReloadPending() || directory.isUnused();
-    return files;
+    return rendered;
   }
 
   /**
@@ -129,18 +150,10 @@ final class TemplateSource implements SyncSource {
     return !lists.wasApplied(query)
         && Objects.requireNonNull(used.get(query)).isEmpty()
         && (lists.isAbsent(query)
-            || listed(query).stream().anyMatch(TemplateInstances::getsTraffic));
+            || lists.get(query).stream().anyMatch(TemplateInstances::getsTraffic));
   }
 
-  private List<JsonNode> listed(Query query) {
-    try {
-      return lists.get(query);
-    } catch (IOException e) {
-      throw CliException.of(e);
-    }
-  }
-
-  private static @Nullable String valueOf(AppValues.@Nullable Reading reading, String key) {
+  private @Nullable Property propertyOf(AppValues.@Nullable Reading reading, String key) {
     if (reading == null) {
       throw new CliException("config('" + key + "') requires --app.", 422);
     }
@@ -149,14 +162,10 @@ final class TemplateSource implements SyncSource {
       throw new CliException(reading.response().describeUnresolved(key, reference), 422);
     }
     Property property = reading.properties().get(key);
-    return property == null ? null : property.value();
-  }
-
-  @Override
-  public void requireItems(Snapshot snapshot) {
-    if (values != null) {
-      values.requireItems(snapshot.revisions());
+    if (property != null) {
+      usedValues.add(property.value());
     }
+    return property;
   }
 
   @Override
@@ -168,31 +177,19 @@ final class TemplateSource implements SyncSource {
 
   /** Also asks for a new snapshot after an idle poll, so that host names are resolved again. */
   @Override
-  public boolean awaitChange() throws InterruptedException {
+  public boolean awaitChange(Agent agent) throws InterruptedException {
     if (attempts > 0) {
       // The check or the reload has failed, and a poll for the unconfirmed lists would not wait.
       Thread.sleep(ExponentialBackoff.pauseMillis(attempts, 1_000, 8_000));
       return true;
     }
-    ExecutorService threads = Threads.cachedPool("muster-wait");
-    try {
-      var polls = new ExecutorCompletionService<Boolean>(threads);
-      for (var poll : lists.polls()) {
-        var _ = polls.submit(poll);
-      }
-      if (values != null) {
-        var _ = polls.submit(values::awaitChange);
-      }
-      Future<Boolean> first = polls.poll(WAIT_SECONDS_MAX, TimeUnit.SECONDS);
-      if (first != null) {
-        first.get();
-      }
-      return true;
-    } catch (ExecutionException e) {
-      throw CliException.of(Objects.requireNonNullElse(e.getCause(), e));
-    } finally {
-      threads.shutdownNow();
+    List<CompletableFuture<Boolean>> polls = new ArrayList<>(lists.poll());
+    if (values != null) {
+      polls.addAll(values.poll());
     }
+    polls.add(newTemplates.copy().completeOnTimeout(true, WAIT_SECONDS_MAX, TimeUnit.SECONDS));
+    agent.awaitChange(polls);
+    return true;
   }
 
   @Override

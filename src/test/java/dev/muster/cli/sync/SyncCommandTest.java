@@ -26,6 +26,8 @@ import java.util.Objects;
 import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 @QuarkusTest
 class SyncCommandTest extends CliFixture {
@@ -86,7 +88,7 @@ class SyncCommandTest extends CliFixture {
 
     // After a reload, the command still replaces its manifest through a temporary file.
     Set<String> files = Set.of(".muster-sync", "a.txt", "own.txt");
-    Await.until("only " + files, () -> files.equals(Set.of(Path.of(out()).toFile().list())));
+    Await.until("only " + files, () -> files.equals(SyncDirectoryTest.names(Path.of(out()))));
   }
 
   @Test
@@ -122,6 +124,18 @@ class SyncCommandTest extends CliFixture {
     assertContains("--allow drop", exits(3, "config", "delete", "wéb,1/a.txt").err());
     ok("config", "rename", "wéb,1", "site", "--allow", "drop");
     awaitContent("out/a.txt", null);
+  }
+
+  @Test
+  void twoFoldersShareADirectoryAndADeletionIsCalledThat() throws IOException {
+    put("one/a.txt", "a");
+    put("two/b.txt", "b");
+    ok("sync", out(), "--once", "--prefix=one");
+    ok("sync", out(), "--once", "--prefix=two");
+    ok("config", "rename", "one/a.txt", "one/c.txt");
+    assertContains(
+        "Updated c.txt. Deleted a.txt", ok("sync", out(), "--once", "--prefix=one/").out());
+    assertEquals(Set.of(".muster-sync", "b.txt", "c.txt"), SyncDirectoryTest.names(Path.of(out())));
   }
 
   @Test
@@ -346,6 +360,61 @@ class SyncCommandTest extends CliFixture {
     ok("sync", out(), "--app=card", "--once");
     put("crat.yaml", "");
     ok("sync", out(), "--app=crat", "--once");
+  }
+
+  @Test
+  void refusesAMisspeltProfileUntilItHasAnItem() throws IOException {
+    put("cart.yaml", "pool: 1\n");
+    put("cart-prod.yaml", "pool: 8\n");
+    put("cart-eu1.yaml", "zone: a\n");
+
+    String error = exits(1, "sync", out(), "--app=cart", "--profile=eu1,prd").err();
+    assertContains("Did you mean --profile prod?", error);
+    assertNull(read("out/application.properties"));
+    for (String intended : List.of("prod", "dev", "eu2", "prod,pod")) {
+      ok("sync", out(), "--app=cart", "--profile=" + intended, "--once");
+    }
+    put("cart-prd.yaml", "");
+    ok("sync", out(), "--app=cart", "--profile=prd", "--once");
+  }
+
+  /** The reload command blocks meanwhile, so the host never sees the namespace missing. */
+  @ParameterizedTest
+  @CsvSource({"--prefix=, web.properties", "--app=web, application.properties"})
+  void keepsTheFilesOfANamespaceThatIsReplacedUnnoticed(String source, String name)
+      throws IOException {
+    put("web.properties", "pool=1\n");
+    var err = new ByteArrayOutputStream();
+    String reload = "touch $0; while [ -e $0 ]; do sleep 0.05; done";
+    String busy = directory.resolve("busy").toString();
+    String[] command = {"sync", out(), source, "--", "sh", "-c", reload, busy};
+    sync = new Thread(() -> run(new ByteArrayOutputStream(), err, command));
+    sync.start();
+    awaitContent("busy", "");
+
+    RestAssured.delete(api("?force=true")).then().statusCode(200);
+    ok("namespace", "create", namespace);
+    Files.delete(Path.of(busy));
+    Await.until(
+        "the host has read again",
+        () -> err.toString(UTF_8).contains("Keeping the files") || read("busy") != null);
+    assertEquals("pool=1\n", read("out/" + name));
+
+    put("web.properties", "pool=2\n");
+    awaitContent("out/" + name, "pool=2\n");
+    awaitContent("busy", "");
+    Files.delete(Path.of(busy));
+  }
+
+  @Test
+  void aRefusedReportDoesNotHoldBackTheOthers() throws IOException {
+    put("a.txt", "one");
+    put("web.properties", "pool=1\n");
+    String delete = "curl -sf -X DELETE '" + url() + api("/configs/a.txt?allow=drop") + "'";
+
+    ok("sync", out(), "--once", "--", "sh", "-c", delete + " >/dev/null");
+
+    awaitResult("applied");
   }
 
   @Test
