@@ -290,6 +290,7 @@ class PythonAndNodeIT {
     Map<String, String> variables = builder.environment();
     variables.keySet().removeIf(name -> name.startsWith("MUSTER_") || name.equals("PORT"));
     variables.put("JAVA", Path.of(System.getProperty("java.home"), "bin", "java").toString());
+    variables.put("XDG_CACHE_HOME", directory.resolve(".cache").toString());
     variables.put("JAR", MusterProcess.jar().toAbsolutePath().toString());
     return builder;
   }

@@ -8,6 +8,8 @@ import dev.muster.cli.api.CliException;
 import dev.muster.cli.api.ConnectionOptions;
 import dev.muster.cli.output.Terminal;
 import dev.muster.cli.reader.EffectiveResponse;
+import dev.muster.client.internal.cache.CacheKey;
+import dev.muster.client.internal.cache.KeyHandover;
 import dev.muster.file.Platform;
 import dev.muster.file.StagedFile;
 import java.io.IOException;
@@ -32,6 +34,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class RunCache {
   private static final String ENCRYPTED = "encrypted";
+  private static final String PURPOSE = "muster-run-cache aes-gcm 1";
   private static final int KEY_BYTES_MIN = 16;
   private static final int KEY_BYTES_MAX = 1 << 20;
 
@@ -41,8 +44,11 @@ final class RunCache {
   private final Path directory;
   private final Path file;
 
+  /** Null unless the key comes from {@code --token-file}. */
+  private final @Nullable KeyHandover handover;
+
   /** The key of the credential as it was last read, or null without one. */
-  private @Nullable RunCacheKey key;
+  private @Nullable CacheKey key;
 
   private boolean hasSecret;
 
@@ -62,6 +68,9 @@ final class RunCache {
     directory = options.cacheDirectory;
     file =
         directory.resolve(UUID.nameUUIDFromBytes(name.getBytes(StandardCharsets.UTF_8)) + ".json");
+    Path tokenFile = keyFile == null ? connection.tokenFile : null;
+    handover =
+        tokenFile == null ? null : new KeyHandover(directory, name + tokenFile.toAbsolutePath());
   }
 
   /**
@@ -72,6 +81,10 @@ final class RunCache {
     key = currentKey();
     try {
       JsonNode saved = ApiClient.JSON.readTree(Files.readAllBytes(file));
+      if (handover != null && saved.has(ENCRYPTED) && open(saved, key).isEmpty()) {
+        // The token may have rotated since the last run. If so, protect() follows it.
+        key = Optional.ofNullable(handover.receive()).orElse(key);
+      }
       var response = response(saved.has(ENCRYPTED) ? decrypt(saved) : saved);
       if (response.revisions().isEmpty()) {
         throw new IOException("it is damaged");
@@ -117,7 +130,7 @@ final class RunCache {
    *     same password from before its item became a secret
    */
   synchronized void protect(EffectiveResponse latest) throws IOException {
-    RunCacheKey current = currentKey();
+    CacheKey current = currentKey();
     if (current == null) {
       return;
     }
@@ -132,13 +145,25 @@ final class RunCache {
       encryptPlainFiles(latest, current);
       hasSecret = true;
     }
+    if (hasSecret && handover != null) {
+      leaveKey(handover, current);
+    }
+  }
+
+  /** A failure must not keep the cache itself from being written. */
+  private void leaveKey(KeyHandover next, CacheKey current) {
+    try {
+      next.leave(current);
+    } catch (IOException e) {
+      terminal.note("muster: Cannot keep the cache's key: " + CliException.of(e).getMessage());
+    }
   }
 
   /**
    * Encrypts this cache, and the application's caches for other options, such as an earlier
    * deployment's labels, if they have a secret too. Deletes what killed writers have left of them.
    */
-  private void encryptPlainFiles(EffectiveResponse latest, RunCacheKey current) throws IOException {
+  private void encryptPlainFiles(EffectiveResponse latest, CacheKey current) throws IOException {
     List<Path> all = List.of();
     if (Files.isDirectory(directory)) {
       try (Stream<Path> listed = Files.list(directory)) {
@@ -175,10 +200,10 @@ final class RunCache {
   }
 
   /** Returns null without a credential. While it is unreadable or empty, the last key stays. */
-  private @Nullable RunCacheKey currentKey() throws IOException {
+  private @Nullable CacheKey currentKey() throws IOException {
     try {
       Optional<String> credential = keyFile == null ? connection.token() : readKey(keyFile);
-      return credential.filter(text -> !text.isEmpty()).map(RunCacheKey::new).orElse(key);
+      return credential.filter(text -> !text.isEmpty()).map(text -> new CacheKey(PURPOSE, text)).orElse(key);
     } catch (IOException e) {
       if (key == null) {
         throw e;
@@ -210,22 +235,22 @@ final class RunCache {
     }
   }
 
-  private static Optional<byte[]> open(JsonNode saved, @Nullable RunCacheKey key) {
+  private static Optional<byte[]> open(JsonNode saved, @Nullable CacheKey key) {
     try {
       return key == null
           ? Optional.empty()
-          : key.decrypt(Base64.getDecoder().decode(saved.path(ENCRYPTED).asText()));
+          : Optional.ofNullable(key.open(Base64.getDecoder().decode(saved.path(ENCRYPTED).asText())));
     } catch (IllegalArgumentException damaged) {
       return Optional.empty();
     }
   }
 
-  private static void store(Path file, byte[] plain, @Nullable RunCacheKey key) throws IOException {
+  private static void store(Path file, byte[] plain, @Nullable CacheKey key) throws IOException {
     try (var staged = new StagedFile(file)) {
       staged.write(
           key == null
               ? plain
-              : ApiClient.JSON.writeValueAsBytes(Map.of(ENCRYPTED, key.encrypt(plain))));
+              : ApiClient.JSON.writeValueAsBytes(Map.of(ENCRYPTED, key.seal(plain))));
       staged.replace();
     }
   }

@@ -158,7 +158,8 @@ class PlanSecretsTest extends CliFixture {
     runWithPassword(token, cache, "echo rotated >" + token);
     runWithPassword(token, cache, "true");
     try (Stream<Path> files = Files.list(cache)) {
-      String stored = Files.readString(files.findFirst().orElseThrow());
+      Path json = files.filter(each -> each.toString().endsWith(".json")).findAny().orElseThrow();
+      String stored = Files.readString(json);
       assertTrue(stored.matches("\\{\"encrypted\":\"[^\"]+\"}"), stored);
     }
   }

@@ -23,6 +23,8 @@ import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests that {@code muster run} keeps a secret only in encrypted form. */
@@ -64,7 +66,7 @@ class RunCacheTest {
 
   private List<Path> files() throws IOException {
     try (Stream<Path> files = Files.list(options.cacheDirectory)) {
-      return files.toList();
+      return files.filter(file -> file.getFileName().toString().contains(".json")).toList();
     }
   }
 
@@ -91,9 +93,21 @@ class RunCacheTest {
     assertEquals(response(true), open().read().orElseThrow());
     assertEquals("", log.toString(UTF_8));
 
-    Files.writeString(token, "first");
+    connection.tokenFile = Files.writeString(directory.resolve("another"), "first");
     assertTrue(open().read().isEmpty());
     CliFixture.assertContains("another token", log.toString(UTF_8));
+  }
+
+  @Test
+  @EnabledOnOs(OS.LINUX)
+  void opensAfterRotationsBetweenRuns() throws IOException {
+    open().write(response(true));
+    for (String next : List.of("second", "third")) {
+      Files.writeString(token, next);
+      assertEquals(response(true), open().read().orElseThrow());
+      assertFalse(hasPassword());
+    }
+    assertEquals("", log.toString(UTF_8));
   }
 
   /** Release 0.10.0 wrote the file, with the token "first" and the default server. */

@@ -336,10 +336,10 @@ final class WatchedResource {
     failure = latest;
   }
 
-  /** Records an unusable response without marking the version stale. */
+  /** Records an unusable response without marking the version stale. Warns if it is a repeat. */
   synchronized void recordUnusableResponse(MusterException latest) {
     if (!closed) {
-      if (causes.add(latest)) {
+      if (failure != null && causes.add(latest)) {
         outages.warn(
             resource.path() + " cannot be watched, retrying: " + latest.getMessage(), latest);
       }

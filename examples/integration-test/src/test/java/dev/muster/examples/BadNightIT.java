@@ -70,7 +70,7 @@ class BadNightIT {
         "PUT",
         "namespaces/shop/services/catalog/instances/1",
         JSON,
-        "{\"address\":\"127.0.0.1\",\"port\":%d}".formatted(catalogPort));
+        "{\"address\":\"127.0.0.1\",\"port\":%d,\"ttlSeconds\":0}".formatted(catalogPort));
     addPrograms();
     for (Program program : programs) {
       publish(program.name, "EUR");

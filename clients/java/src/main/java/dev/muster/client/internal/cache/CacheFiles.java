@@ -70,11 +70,6 @@ final class CacheFiles {
     return of(resource, ".lock");
   }
 
-  /** Returns the file with the wrapped key of a credential. */
-  Path keyOf(Path credentialFile) {
-    return of(credentialFile.toAbsolutePath().toString(), ".key");
-  }
-
   List<Path> list() throws IOException {
     return list("*" + SUFFIX);
   }

@@ -14,11 +14,13 @@ import javax.crypto.spec.SecretKeySpec;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Encrypts cache files with AES-256-GCM, under a key derived from a credential. An encrypted file
- * consists of a line that names the format, a random nonce and the encrypted plain file.
+ * Encrypts caches with AES-256-GCM, under a key derived from a credential. Sealed data is a random
+ * nonce, followed by the ciphertext. An encrypted file of the client's cache has a line that names
+ * the format before that.
  */
-final class CacheKey {
-  private static final byte[] MAGIC = "muster-cache aes-gcm 1\n".getBytes(StandardCharsets.UTF_8);
+public final class CacheKey {
+  private static final String FORMAT = "muster-cache aes-gcm 1\n";
+  private static final byte[] MAGIC = FORMAT.getBytes(StandardCharsets.UTF_8);
   private static final int NONCE_BYTES = 12;
   private static final int TAG_BYTES = 16;
 
@@ -28,11 +30,15 @@ final class CacheKey {
     this.key = key;
   }
 
-  /** The credential is the HMAC's message: as its key, a long one would count only by its hash. */
   CacheKey(String credential) {
+    this(FORMAT, credential);
+  }
+
+  /** The credential is the HMAC's message: as its key, a long one would count only by its hash. */
+  public CacheKey(String purpose, String credential) {
     try {
       Mac mac = Mac.getInstance("HmacSHA256");
-      mac.init(new SecretKeySpec(MAGIC, "HmacSHA256"));
+      mac.init(new SecretKeySpec(purpose.getBytes(StandardCharsets.UTF_8), "HmacSHA256"));
       key = mac.doFinal(credential.getBytes(StandardCharsets.UTF_8));
     } catch (GeneralSecurityException e) {
       throw new IllegalStateException(e); // Every Java platform has HMAC-SHA256.
@@ -44,49 +50,59 @@ final class CacheKey {
         && Arrays.equals(file, 0, MAGIC.length, MAGIC, 0, MAGIC.length);
   }
 
-  boolean isSameAs(CacheKey other) {
+  public boolean isSameAs(CacheKey other) {
     return MessageDigest.isEqual(key, other.key);
   }
 
-  /** Returns another key, encrypted with this one. */
+  /** Returns another key, sealed with this one. */
   byte[] wrap(CacheKey other) {
-    return encrypt(other.key);
+    return seal(other.key);
   }
 
   /** Reverses {@link #wrap}. Returns null if the bytes have another key or are damaged. */
   @Nullable CacheKey unwrap(byte[] wrapped) {
-    byte[] other = isEncrypted(wrapped) ? decrypt(wrapped) : null;
+    byte[] other = open(wrapped);
     return other == null ? null : new CacheKey(other);
   }
 
   byte[] encrypt(byte[] plain) {
-    byte[] nonce = new byte[NONCE_BYTES];
-    new SecureRandom().nextBytes(nonce);
-    try {
-      byte[] encrypted = cipher(Cipher.ENCRYPT_MODE, nonce).doFinal(plain);
-      return ByteBuffer.allocate(MAGIC.length + NONCE_BYTES + encrypted.length)
-          .put(MAGIC)
-          .put(nonce)
-          .put(encrypted)
-          .array();
-    } catch (GeneralSecurityException e) {
-      throw new IllegalStateException(e); // Every Java platform has AES-GCM.
-    }
+    return concat(MAGIC, seal(plain));
   }
 
   /**
    * Decrypts a file that {@link #isEncrypted}. Returns null if it has another key or is damaged.
    */
   byte @Nullable [] decrypt(byte[] file) {
-    int start = MAGIC.length + NONCE_BYTES;
+    return open(Arrays.copyOfRange(file, MAGIC.length, file.length));
+  }
+
+  public byte[] seal(byte[] plain) {
+    byte[] nonce = new byte[NONCE_BYTES];
+    new SecureRandom().nextBytes(nonce);
     try {
-      return cipher(Cipher.DECRYPT_MODE, Arrays.copyOfRange(file, MAGIC.length, start))
-          .doFinal(file, start, file.length - start);
+      return concat(nonce, cipher(Cipher.ENCRYPT_MODE, nonce).doFinal(plain));
+    } catch (GeneralSecurityException e) {
+      throw new IllegalStateException(e); // Every Java platform has AES-GCM.
+    }
+  }
+
+  /** Reverses {@link #seal}. Returns null if the data has another key or is damaged. */
+  public byte @Nullable [] open(byte[] sealed) {
+    if (sealed.length < NONCE_BYTES + TAG_BYTES) {
+      return null;
+    }
+    try {
+      return cipher(Cipher.DECRYPT_MODE, Arrays.copyOf(sealed, NONCE_BYTES))
+          .doFinal(sealed, NONCE_BYTES, sealed.length - NONCE_BYTES);
     } catch (AEADBadTagException e) {
       return null;
     } catch (GeneralSecurityException e) {
       throw new IllegalStateException(e);
     }
+  }
+
+  private static byte[] concat(byte[] first, byte[] second) {
+    return ByteBuffer.allocate(first.length + second.length).put(first).put(second).array();
   }
 
   private Cipher cipher(int mode, byte[] nonce) throws GeneralSecurityException {

@@ -82,7 +82,7 @@ public final class DiskCache {
       throws IOException {
     files = new CacheFiles(directory);
     handover =
-        credentialFile == null ? null : new KeyHandover(files, credentialFile, KeyHandover.TMPFS);
+        credentialFile == null ? null : new KeyHandover(directory, credentialFile.toAbsolutePath().toString());
     keys =
         credential == null
             ? null

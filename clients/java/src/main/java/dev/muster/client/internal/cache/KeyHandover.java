@@ -1,5 +1,7 @@
 package dev.muster.client.internal.cache;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import java.io.IOException;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
@@ -17,26 +19,34 @@ import org.jspecify.annotations.Nullable;
  * tmpfs. That one never reaches the disk, and lasts as long as the pod, or until the host reboots.
  * Without a tmpfs, nothing is passed on. Thread-safe.
  */
-final class KeyHandover {
+public final class KeyHandover {
   /** Kubernetes gives each pod its own, which outlives the pod's containers. */
   static final Path TMPFS = Path.of("/dev/shm");
 
   private static final int KEY_BYTES = 32;
 
-  private final CacheFiles files;
+  private final Path directory;
   private final Path file;
   private final Path tmpfs;
   private volatile @Nullable CacheKey left;
 
-  /** Each credential file has its own key, so that processes with other tokens do not get it. */
-  KeyHandover(CacheFiles files, Path credentialFile, Path tmpfs) {
-    this.files = files;
-    this.file = files.keyOf(credentialFile);
+  /**
+   * Creates the handover of one of a cache directory's keys.
+   *
+   * @param name includes the credential's path, so that a process with another one gets no key
+   */
+  public KeyHandover(Path directory, String name) {
+    this(directory, name, TMPFS);
+  }
+
+  KeyHandover(Path directory, String name, Path tmpfs) {
+    this.directory = directory;
+    this.file = directory.resolve(CacheFormat.sha256(name.getBytes(UTF_8)) + ".key");
     this.tmpfs = tmpfs;
   }
 
   /** Returns the key that the last process has left, or null if none can be read. */
-  @Nullable CacheKey receive() {
+  public @Nullable CacheKey receive() {
     try {
       byte[] wrapped = CacheFiles.read(file);
       CacheKey received = wrapped == null || !hasTmpfs() ? null : userKey().unwrap(wrapped);
@@ -48,11 +58,11 @@ final class KeyHandover {
   }
 
   /** Stores a key for the next process. Tries each key only once. */
-  void leave(CacheKey key) throws IOException {
+  public void leave(CacheKey key) throws IOException {
     CacheKey before = left;
     left = key;
     if ((before == null || !before.isSameAs(key)) && hasTmpfs()) {
-      files.replaceIf(file, userKey().wrap(key), () -> true);
+      new CacheFiles(directory).replaceIf(file, userKey().wrap(key), () -> true);
     }
   }
 

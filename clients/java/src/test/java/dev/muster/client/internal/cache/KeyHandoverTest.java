@@ -35,8 +35,8 @@ class KeyHandoverTest {
     }
   }
 
-  private KeyHandover handover(Path tmpfs) throws IOException {
-    return new KeyHandover(new CacheFiles(cache), Path.of("token"), tmpfs);
+  private KeyHandover handover(Path tmpfs) {
+    return new KeyHandover(cache, "token", tmpfs);
   }
 
   private static List<Path> list(Path directory) throws IOException {
