@@ -64,7 +64,7 @@ public final class LockCommand implements Callable<Integer> {
     if (lock.contains(",")) {
       throw new CliException("Name a single lock, without commas.");
     }
-    Agent agent = connection.openAgent(null, List.of(), line -> terminal.note("muster: " + line));
+    Agent agent = connection.openAgent(null, List.of(), terminal.besideProgram()::note);
     Runtime.getRuntime().addShutdownHook(new Thread(() -> finish(agent)));
     try {
       Lock wanted = agent.client().openSession(Duration.ofSeconds(ttlSeconds)).lock(lock);

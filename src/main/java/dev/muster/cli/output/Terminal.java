@@ -6,10 +6,10 @@ import dev.muster.cli.api.CliException;
 import java.io.InputStream;
 import java.io.PrintStream;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -25,9 +25,10 @@ public final class Terminal {
 
   private final PrintStream out;
   private final PrintStream err;
+  private final String prefix;
   private final boolean interactive;
   private final boolean showsOutput;
-  private final Set<String> warned = new HashSet<>();
+  private final Set<String> warned = ConcurrentHashMap.newKeySet();
 
   /** The length of the {@link #status} line on the screen. Guarded by {@code this}. */
   private int statusLength;
@@ -41,10 +42,20 @@ public final class Terminal {
   public record Attached(boolean output, boolean error) {}
 
   public Terminal(PrintStream out, PrintStream err, Attached attached) {
+    this(out, err, attached, "");
+  }
+
+  private Terminal(PrintStream out, PrintStream err, Attached attached, String prefix) {
+    this.prefix = prefix;
     this.out = out;
     this.err = err;
     this.interactive = attached.error;
     this.showsOutput = attached.output;
+  }
+
+  /** Returns a wrapper's terminal: it leaves standard output to the program, and marks its lines. */
+  public Terminal besideProgram() {
+    return new Terminal(err, err, new Attached(showsOutput, isAttended()), "muster: ");
   }
 
   /** Returns whether standard output or standard error goes to a terminal. */
@@ -63,7 +74,7 @@ public final class Terminal {
     hasFoundNothing = isEmptyList(result);
     status("");
     if (json || !text.isEmpty()) {
-      out.println(json ? result.toString() : printable(text));
+      out.println(json ? result.toString() : prefix + printable(text));
     }
   }
 
@@ -111,7 +122,7 @@ public final class Terminal {
 
   public void note(String text) {
     status("");
-    err.println(printable(text));
+    err.println(prefix + printable(text));
   }
 
   /** Prints a warning once, even if both a plan and its result have it. */

@@ -17,6 +17,7 @@ import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** An application's effective configuration, as a server has sent it. */
@@ -47,9 +48,20 @@ public record EffectiveResponse(JsonNode body, String cluster, boolean isCanary)
 
   /** Returns the revision of each item, from the lowest precedence to the highest. */
   public Map<String, Long> revisions() {
+    return revisions(layer -> true);
+  }
+
+  /** Like {@link #revisions()}, without the env files. */
+  public Map<String, Long> layerRevisions() {
+    return revisions(layer -> !layer.has("envText"));
+  }
+
+  private Map<String, Long> revisions(Predicate<JsonNode> filter) {
     Map<String, Long> revisions = new LinkedHashMap<>();
     for (JsonNode layer : body.path("layers")) {
-      revisions.put(layer.path("item").asText(), layer.path("revision").asLong());
+      if (filter.test(layer)) {
+        revisions.put(layer.path("item").asText(), layer.path("revision").asLong());
+      }
     }
     return revisions;
   }

@@ -79,12 +79,12 @@ final class RunCache {
       try {
         protect(response);
       } catch (IOException e) {
-        terminal.note("muster: Cannot encrypt the cache: " + CliException.of(e).getMessage());
+        terminal.note("Cannot encrypt the cache: " + CliException.of(e).getMessage());
       }
       return Optional.of(response);
     } catch (IOException e) {
       if (Files.exists(file)) {
-        terminal.note("muster: Ignoring the cache " + file + ": " + e.getMessage());
+        terminal.note("Ignoring the cache " + file + ": " + e.getMessage());
       }
       return Optional.empty();
     }

@@ -49,7 +49,7 @@ final class RunClient implements AutoCloseable {
     this.terminal = terminal;
     instanceId = namePart(HostName.find()) + "-" + UUID.randomUUID().toString().substring(0, 8);
     String name = namePart(options.app) + "@" + instanceId;
-    agent = connection.openAgent(name, options.reader.labels, line -> note(terminal, line));
+    agent = connection.openAgent(name, options.reader.labels, terminal::note);
     configuration = options.reader.effective(agent, options.app, options.envFiles, true);
   }
 
@@ -95,13 +95,8 @@ final class RunClient implements AutoCloseable {
   }
 
   void note(String text) {
-    note(terminal, text);
-  }
-
-  /** Writes a line that stands out from the program's own output. */
-  private static void note(Terminal terminal, String text) {
     if (!Thread.currentThread().isInterrupted()) { // The failure of a stopped job is no news.
-      terminal.note("muster: " + text);
+      terminal.note(text);
     }
   }
 

@@ -4,6 +4,7 @@ import dev.muster.cli.api.CliException;
 import dev.muster.cli.api.ConnectionOptions;
 import dev.muster.cli.output.Terminal;
 import dev.muster.cli.reader.ApplicationTypo;
+import dev.muster.cli.sync.ProgramFiles;
 import dev.muster.client.MusterException;
 import dev.muster.concurrent.ExponentialBackoff;
 import dev.muster.config.effective.layer.LayerName;
@@ -21,7 +22,7 @@ import picocli.CommandLine.Mixin;
 /** Chooses the values for each start of a program: the served ones, or else the last that ran. */
 @Command(
     name = "run",
-    description = "Run a program with its configuration in environment variables.",
+    description = "Run a program with its configuration in environment variables and files.",
     showEndOfOptionsDelimiterInUsageHelp = true)
 public final class RunCommand implements Callable<Integer> {
   private static final String PROTECTION = "encrypt the cache";
@@ -45,17 +46,18 @@ public final class RunCommand implements Callable<Integer> {
   @Override
   public Integer call() throws IOException, InterruptedException {
     options.validate();
-    RunCache cache = new RunCache(connection, options, terminal);
+    Terminal log = terminal.besideProgram();
+    RunCache cache = new RunCache(connection, options, log);
     proven =
         cache
             .read()
             .map(saved -> RunVariables.of(saved, options, connection))
             .filter(values -> values.problem() == null)
             .orElse(null);
-    try (var signals = new RunSignals(options.forwardsSighup, terminal)) {
+    try (var signals = new RunSignals(options.forwardsSighup, log)) {
       OptionalInt exitCode = OptionalInt.empty();
       for (boolean isSuccessor = false; exitCode.isEmpty(); isSuccessor = true) {
-        try (var client = new RunClient(connection, options, terminal)) {
+        try (var client = new RunClient(connection, options, log)) {
           if (!isSuccessor) {
             checkPort(client, signals);
           }
@@ -121,9 +123,13 @@ public final class RunCommand implements Callable<Integer> {
   /** Runs the program, and returns its exit code unless it is to be started again. */
   private OptionalInt runOnce(
       RunClient client, @Nullable RunValues served, RunCache cache, RunSignals signals)
-      throws InterruptedException {
+      throws IOException, InterruptedException {
     RunValues values = choose(client, served);
     announce(client, values);
+    var files = new ProgramFiles(client.agent, options.files, signals::forward, client.terminal);
+    files.prepare(
+        new ProgramFiles.Application(
+            options.app, options.reader, options.envFiles, connection::referencedVariable));
     boolean hasFallback = options.restarts && proven != null && !values.hasVariablesOf(proven);
     var watch =
         new RunWatch(
@@ -133,7 +139,7 @@ public final class RunCommand implements Callable<Integer> {
     client.repeat(PROTECTION, protection);
     try {
       outcome =
-          new RunProcess(client, watch, hasFallback, ran -> remember(client, cache, ran))
+          new RunProcess(client, watch, files, hasFallback, ran -> remember(client, cache, ran))
               .run(signals);
     } finally {
       client.stopJobs();

@@ -3,6 +3,7 @@ package dev.muster.cli.run;
 import dev.muster.cli.api.CliException;
 import dev.muster.cli.process.ChildProcess;
 import dev.muster.cli.reader.ReaderOptions;
+import dev.muster.cli.sync.ProgramFileOptions;
 import dev.muster.client.internal.cache.CacheHome;
 import dev.muster.discovery.DiscoveryLimits;
 import dev.muster.discovery.instance.Instance;
@@ -44,6 +45,8 @@ final class RunOptions {
       split = ",",
       description = "Let the configuration set a reserved variable, such as NODE_OPTIONS.")
   List<String> allowedVariables = new ArrayList<>();
+
+  @Mixin final ProgramFileOptions files = new ProgramFileOptions();
 
   @Option(
       names = "--port",
@@ -128,6 +131,7 @@ final class RunOptions {
 
   void validate() {
     reader.validEnvPrefix();
+    files.validate(restarts);
     require(
         envFiles.stream().allMatch(item -> item.matches("[^,]+")),
         "--env-file takes one item's name, without commas. Repeat the option for several.");

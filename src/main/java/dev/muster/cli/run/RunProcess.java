@@ -2,6 +2,7 @@ package dev.muster.cli.run;
 
 import dev.muster.cli.process.ChildProcess;
 import dev.muster.cli.process.StopSignal;
+import dev.muster.cli.sync.ProgramFiles;
 import dev.muster.client.RestartOptions;
 import java.io.IOException;
 import java.time.Duration;
@@ -25,6 +26,7 @@ final class RunProcess {
   private final RunClient client;
   private final RunOptions options;
   private final RunWatch watch;
+  private final ProgramFiles files;
   private final RunHealth health;
   private final RunInstance instance;
   private final RunRestart restart;
@@ -48,10 +50,11 @@ final class RunProcess {
    * @param onProven is called repeatedly with the latest version whose variables are known to run
    */
   RunProcess(
-      RunClient client, RunWatch watch, boolean isOnProbation, Consumer<RunValues> onProven) {
+      RunClient client, RunWatch watch, ProgramFiles files, boolean isOnProbation, Consumer<RunValues> onProven) {
     this.client = client;
     this.options = client.options;
     this.watch = watch;
+    this.files = files;
     this.health = new RunHealth(client);
     this.instance = new RunInstance(client, health);
     this.restart = new RunRestart(client, watch, health, instance);
@@ -94,6 +97,7 @@ final class RunProcess {
     Runnable endConsent = options.restarts ? allowRestarts() : () -> {};
     try {
       watch.start();
+      files.start();
       health.start();
       instance.start();
       failure = supervise(child);
@@ -106,6 +110,7 @@ final class RunProcess {
       }
       Duration timeout = Duration.ofSeconds(options.stopSeconds);
       child.stop(timeout, timeout.dividedBy(2));
+      files.stop();
     }
     return new Outcome(child.exitCode(), restart.isCommitted(), failure);
   }
@@ -155,6 +160,7 @@ final class RunProcess {
       isUp = true;
       child.trackDescendants();
       watch.markUp();
+      files.markUp();
     }
     isOnProbation &= duration.compareTo(PROBATION) < 0;
     if (!isOnProbation) {

@@ -33,7 +33,7 @@ final class RunReport {
     names.addAll(served.keys().keySet());
     List<Use> uses = names.stream().map(name -> use(name, running, served, suspects)).toList();
     Map<String, Verdict> verdicts = new HashMap<>();
-    for (String item : served.response().revisions().keySet()) {
+    for (String item : served.revisions().keySet()) {
       List<Use> own = uses.stream().filter(use -> use.items.contains(item)).toList();
       List<Use> pending = own.stream().filter(use -> use.isChanged && !use.isOverridden).toList();
       List<Use> overridden = own.stream().filter(Use::isOverridden).toList();
@@ -75,7 +75,7 @@ final class RunReport {
   private static List<String> suspects(RunValues before, RunValues after) {
     List<String> changed = after.itemsChangedSince(before);
     return changed.isEmpty()
-        ? after.response().revisions().keySet().stream()
+        ? after.revisions().keySet().stream()
             .reduce((weaker, stronger) -> stronger)
             .stream()
             .toList()

@@ -32,11 +32,14 @@ final class RunSignals implements AutoCloseable {
     handlers.add(name, () -> forward(name));
   }
 
-  private void forward(String name) {
+  /** Sends a signal to the program if one runs, and returns false if that is impossible. */
+  boolean forward(String name) {
     ChildProcess target = program;
     if (target != null && target.isAlive() && !guard.signal(name, target.pid())) {
-      terminal.note("muster: Cannot pass SIG" + name + " to the program without /bin/sh.");
+      terminal.note("Cannot pass SIG" + name + " to the program without /bin/sh.");
+      return false;
     }
+    return true;
   }
 
   /** Returns whether a program ends with its wrapper. */

@@ -4,18 +4,19 @@ import dev.muster.cli.reader.EffectiveResponse;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
-import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
  * One version of a configuration, as a program's environment variables.
  *
+ * @param revisions those of the items that give variables
  * @param variables those that Muster adds to the real environment
  * @param keys the state of each key in the configuration, by its variable
  * @param problem why no program can get this version, in which case it has no variables or keys
  */
 record RunValues(
     EffectiveResponse response,
+    Map<String, Long> revisions,
     Map<String, String> variables,
     SortedMap<String, Key> keys,
     @Nullable String problem) {
@@ -26,10 +27,6 @@ record RunValues(
    * @param isOverridden whether the real environment has its variable, so that the value is unused
    */
   record Key(String name, String value, String item, boolean isSecret, boolean isOverridden) {}
-
-  static RunValues unusable(EffectiveResponse response, String problem) {
-    return new RunValues(response, Map.of(), new TreeMap<>(), problem);
-  }
 
   boolean hasVariablesOf(@Nullable RunValues other) {
     return other != null
@@ -42,9 +39,9 @@ record RunValues(
   List<String> itemsChangedSince(RunValues earlier) {
     Map<String, Long> before =
         response.cluster().equals(earlier.response.cluster())
-            ? earlier.response.revisions()
+            ? earlier.revisions
             : Map.of();
-    return response.revisions().entrySet().stream()
+    return revisions.entrySet().stream()
         .filter(item -> !item.getValue().equals(before.get(item.getKey())))
         .map(Map.Entry::getKey)
         .toList();

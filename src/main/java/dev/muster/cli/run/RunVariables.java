@@ -45,18 +45,26 @@ final class RunVariables {
   /** Never fails: the result names the problem of a configuration that no program can get. */
   static RunValues of(
       EffectiveResponse response, RunOptions options, ConnectionOptions environment) {
-    try {
-      return new RunVariables(options, environment).read(response);
-    } catch (MusterException e) {
-      return RunValues.unusable(response, e.detail());
-    } catch (CliException e) {
-      return RunValues.unusable(response, String.valueOf(e.getMessage()));
+    Map<String, Long> revisions = response.revisions();
+    if (options.files.hasLayers()) {
+      revisions.keySet().removeAll(response.layerRevisions().keySet());
     }
+    String problem;
+    try {
+      return new RunVariables(options, environment).read(response, revisions);
+    } catch (MusterException e) {
+      problem = e.detail();
+    } catch (CliException e) {
+      problem = String.valueOf(e.getMessage());
+    }
+    return new RunValues(response, revisions, Map.of(), new TreeMap<>(), problem);
   }
 
-  private RunValues read(EffectiveResponse response) {
+  private RunValues read(EffectiveResponse response, Map<String, Long> revisions) {
     response.envFiles().forEach(this::addEnvFile);
-    addLayers(response);
+    if (!options.files.hasLayers()) {
+      addLayers(response);
+    }
     requireNoReservedName();
 
     Map<String, String> variables = new TreeMap<>();
@@ -66,7 +74,7 @@ final class RunVariables {
         variables.put(name, key.value());
       }
     });
-    return new RunValues(response, variables, keys, null);
+    return new RunValues(response, revisions, variables, keys, null);
   }
 
   private void addEnvFile(JsonNode layer) {
@@ -212,7 +220,7 @@ final class RunVariables {
     }
     if ((name + "=" + value).getBytes(charset).length > VARIABLE_BYTES_MAX) {
       throw new CliException(
-          name + " exceeds a variable's limit of 128 KiB. Write it to a file with muster sync.");
+          name + " exceeds a variable's limit of 128 KiB. Keep it in a file with --item or --as.");
     }
   }
 }

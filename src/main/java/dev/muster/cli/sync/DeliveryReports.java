@@ -8,12 +8,17 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** Decides which items answer for the result of an update, and reports that. */
+/** Decides which items answer for the result of an update, and reports that. Thread-safe. */
 final class DeliveryReports {
   private final Agent agent;
+  private final boolean startsProgram;
+  private boolean isUp;
 
   /** The revisions in the files. */
   private Map<String, Long> installed = Map.of();
+
+  /** Those of them that have not been reported, because the program is still starting. */
+  private Map<String, Long> unsent = new HashMap<>();
 
   /** The cluster that those revisions belong to. */
   private String cluster = "";
@@ -21,25 +26,31 @@ final class DeliveryReports {
   /** The items that have changed since the files were those that the program started with. */
   private final Set<String> awaitingRestart = new HashSet<>();
 
-  DeliveryReports(Agent agent) {
+  /**
+   * Creates the reports.
+   *
+   * @param startsProgram whether this process starts the program. Successes then wait for {@link
+   *     #markUp}. Otherwise failures wait for the first success, since the program may not run yet
+   */
+  DeliveryReports(Agent agent, boolean startsProgram) {
     this.agent = agent;
+    this.startsProgram = startsProgram;
+    this.isUp = !startsProgram;
   }
 
-  /**
-   * Reports a failure for each new revision, which halts its rollout. A failure before the first
-   * success is not reported: the application may not have started yet.
-   */
-  void reportFailure(Map<String, Long> revisions, String reason) {
-    if (installed.isEmpty()) {
+  /** Reports a failure for each new revision, which halts its rollout. */
+  synchronized void reportFailure(Map<String, Long> revisions, String reason) {
+    if (installed.isEmpty() && !startsProgram) {
       return;
     }
+    unsent.keySet().removeAll(changes(revisions).keySet());
     changes(revisions)
         .forEach((item, revision) ->
             agent.report(agent.cluster(), item, revision, Verdict.failed(reason)));
   }
 
   /** Reports that the files have these revisions. */
-  void reportInstalled(Map<String, Long> revisions, boolean needsRestart) {
+  synchronized void reportInstalled(Map<String, Long> revisions, boolean needsRestart) {
     if (needsRestart) {
       awaitingRestart.addAll(changes(revisions).keySet());
     } else {
@@ -47,10 +58,23 @@ final class DeliveryReports {
     }
     installed = revisions;
     cluster = agent.cluster();
-    revisions.forEach((item, revision) -> {
+    unsent = new HashMap<>(revisions);
+    if (isUp) {
+      send();
+    }
+  }
+
+  synchronized void markUp() {
+    isUp = true;
+    send();
+  }
+
+  private void send() {
+    unsent.forEach((item, revision) -> {
       var verdict = Verdict.valid(awaitingRestart.contains(item), false, List.of(), List.of());
       agent.report(cluster, item, revision, verdict);
     });
+    unsent.clear();
   }
 
   private Map<String, Long> changes(Map<String, Long> revisions) {

@@ -1,5 +1,6 @@
 package dev.muster.cli.sync;
 
+import dev.muster.cli.api.CliException;
 import dev.muster.client.internal.agent.Agent;
 import dev.muster.error.MusterException;
 import dev.muster.format.edit.PropertyForm;
@@ -24,29 +25,33 @@ final class EffectiveSource implements SyncSource {
     this.file = file;
   }
 
+  /** Parses the value of {@code --as}. */
+  static PropertyForm form(String name) {
+    return PropertyForm.named(name)
+        .orElseThrow(() -> new CliException("--as must be properties, yaml, flat, typed or env."));
+  }
+
   @Override
   public Snapshot read(boolean isLocal) {
     AppValues.Reading reading = values.read(isLocal);
-    Map<String, Long> revisions = reading.response().revisions();
+    Map<String, Long> revisions = reading.response().layerRevisions();
     if (reading.problem() != null) {
-      return new Snapshot(Map.of(), revisions, reading.problem());
+      return Snapshot.unusable(revisions, reading.problem());
     }
     if (!reading.unresolved().isEmpty() && !RESOLVED_BY_READER.contains(form)) {
       var first = reading.unresolved().entrySet().iterator().next();
-      return new Snapshot(
-          Map.of(),
+      return Snapshot.unusable(
           revisions,
           reading.response().describeUnresolved(first.getKey(), first.getValue())
-              + " If the program resolves references, add --keep-references.");
+              + " If the program resolves references, use muster sync --keep-references.");
     }
     try {
       return new Snapshot(
           Map.of(file, form.write(reading.properties(), envPrefix)),
           revisions,
-          null,
           reading.mask());
     } catch (MusterException e) {
-      return new Snapshot(Map.of(), revisions, e.detail());
+      return Snapshot.unusable(revisions, e.detail());
     }
   }
 

@@ -4,7 +4,6 @@ import dev.muster.cli.api.ApiClient;
 import dev.muster.cli.output.Terminal;
 import dev.muster.cli.sync.SyncSource.Snapshot;
 import java.io.IOException;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -14,10 +13,15 @@ import org.jspecify.annotations.Nullable;
 
 /** Checks new files, writes them and runs the reload command. A failure leaves the old files. */
 final class FileInstaller {
+  /** Makes the program load its files. */
+  interface Reload {
+    /** Returns why the program has not loaded them, or null. */
+    @Nullable String run(Snapshot snapshot) throws IOException, InterruptedException;
+  }
+
   private final SyncDirectory files;
   private final @Nullable FileCheck check;
-  private final List<String> command;
-  private final Duration timeout;
+  private final @Nullable Reload reload;
   private final Terminal terminal;
 
   /** The files that the application is assumed to have started with. */
@@ -26,13 +30,11 @@ final class FileInstaller {
   FileInstaller(
       SyncDirectory files,
       @Nullable FileCheck check,
-      List<String> command,
-      Duration timeout,
+      @Nullable Reload reload,
       Terminal terminal) {
     this.files = files;
     this.check = check;
-    this.command = command;
-    this.timeout = timeout;
+    this.reload = reload;
     this.terminal = terminal;
   }
 
@@ -48,7 +50,12 @@ final class FileInstaller {
 
   /** Returns whether the files have changed without a command that tells the application. */
   boolean needsRestart(Map<String, byte[]> contents) {
-    return command.isEmpty() && differ(contents, initialFiles);
+    return reload == null && differ(contents, initialFiles);
+  }
+
+  /** Records that the application starts with the present files. */
+  void markStart() throws IOException {
+    initialFiles = files.read(Set.of());
   }
 
   /** Installs a snapshot's files, and returns why the check or the command failed, if so. */
@@ -57,7 +64,7 @@ final class FileInstaller {
     Map<String, byte[]> previous = files.read(contents.keySet());
     String rejection = findPublicSecret(snapshot);
     if (rejection == null && check != null && differ(contents, previous)) {
-      rejection = check.run(contents, files, output -> print(output, snapshot.mask()));
+      rejection = check.run(contents, files, output -> snapshot.mask().print(output, terminal));
     }
     if (rejection != null) {
       terminal.note(rejection + " No file was changed.");
@@ -73,7 +80,7 @@ final class FileInstaller {
     if (!files.isReloadPending()) {
       return null;
     }
-    String failure = command.isEmpty() ? null : reload(snapshot);
+    String failure = reload == null ? null : reload.run(snapshot);
     if (failure == null) {
       files.markReloaded();
     } else if (previous.isEmpty() || changed.isEmpty()) {
@@ -110,26 +117,6 @@ final class FileInstaller {
     terminal.result(
         ApiClient.JSON.valueToTree(Map.of("changed", changed, "deleted", deleted)),
         String.join(". ", parts));
-  }
-
-  /**
-   * Runs the reload command, and waits until the program serves the files' generation. The
-   * command's output may quote the files, so their secrets are masked.
-   */
-  private @Nullable String reload(Snapshot snapshot) throws IOException, InterruptedException {
-    var reload = new UserCommand(command, timeout);
-    UserCommand.Result result =
-        snapshot.mask().isEmpty() ? reload.run() : reload.capture(files.createTemporary());
-    print(result.output(), snapshot.mask());
-    return result.failure() == null
-        ? snapshot.generation().await(timeout)
-        : "The reload command " + result.failure() + ".";
-  }
-
-  private void print(String output, SecretMask mask) {
-    if (!output.isEmpty()) {
-      terminal.note(mask.apply(output));
-    }
   }
 
   private static boolean differ(Map<String, byte[]> files, Map<String, byte[]> others) {

@@ -24,7 +24,7 @@ record FolderSource(Feed<SortedMap<String, ResourceSnapshot>> feed, String prefi
                 .filter(ResourceSnapshot::isSecret)
                 .map(item -> new String(item.content(), UTF_8))
                 .toList());
-    Snapshot snapshot = new Snapshot(new TreeMap<>(), new TreeMap<>(), null, mask);
+    Snapshot snapshot = new Snapshot(new TreeMap<>(), new TreeMap<>(), mask);
     items.forEach((name, item) -> {
       snapshot.files().put(name.substring(prefix.length()), item.content());
       snapshot.revisions().put(name, item.modified());

@@ -59,6 +59,8 @@ final class InstanceLists implements AutoCloseable {
   /** The cluster that the lists belong to. */
   private String cluster = "";
 
+  private boolean hasApplied;
+
   /** Takes the name that drains wait for, or null if they must not wait for this process. */
   InstanceLists(Agent agent, @Nullable String subscriber, Pace pace) {
     this.agent = agent;
@@ -71,6 +73,7 @@ final class InstanceLists implements AutoCloseable {
     if (!cluster.isEmpty() && !cluster.equals(agent.cluster())) {
       retainOnly(Set.of());
       cluster = "";
+      hasApplied = false;
       Thread.sleep(pace.registration);
     }
     long deadlineNanos = System.nanoTime() + pace.quietMax.toNanos();
@@ -101,6 +104,11 @@ final class InstanceLists implements AutoCloseable {
     return watch == null || watch.isAbsent;
   }
 
+  /** Returns whether an update from the current cluster has ended. */
+  boolean hasApplied() {
+    return hasApplied;
+  }
+
   /** Returns whether the program has loaded a list of this query from the current cluster. */
   boolean wasApplied(Query query) {
     Watch watch = watches.get(query);
@@ -118,6 +126,7 @@ final class InstanceLists implements AutoCloseable {
       Thread.sleep(pace.reload.toMillis());
     }
     retainOnly(used);
+    hasApplied = true;
     for (Watch watch : watches.values()) {
       watch.feed.confirm();
       watch.wasApplied = true;

@@ -2,6 +2,7 @@ package dev.muster.cli.sync;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.muster.cli.output.Terminal;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
@@ -41,6 +42,13 @@ final class SecretMask {
 
   private static Stream<String> words(String secret) {
     return Stream.of(secret.split("\\W+", -1));
+  }
+
+  /** Prints a command's output, if it has any. */
+  void print(String output, Terminal terminal) {
+    if (!output.isEmpty()) {
+      terminal.note(apply(output));
+    }
   }
 
   String apply(String message) {

@@ -136,20 +136,21 @@ public final class SyncCommand implements Callable<Integer> {
             permissions(Objects.requireNonNullElse(mode, "640")),
             mode != null,
             terminal::note);
-    var installer = new FileInstaller(files, fileCheck, command, timeout, terminal);
+    var reload = new ReloadCommand(new UserCommand(command, timeout), files, terminal);
+    var installer = new FileInstaller(files, fileCheck, command.isEmpty() ? null : reload, terminal);
     if (templates.isEmpty() && app == null) {
       reader.labels.add(SyncedFolder.label(folder()));
     }
     try (Agent agent = connection.openAgent(clientName, reader.labels, terminal::note);
         SyncSource source = source(agent, files);
         var signals = new SignalHandlers()) {
-      var loop =
-          new SyncLoop(agent, source, installer, new DeliveryReports(agent), lock, terminal::note);
+      var reports = new DeliveryReports(agent, false);
+      var loop = new SyncLoop(agent, source, installer, reports, lock, terminal::note);
       if (once) {
         return loop.update() ? 0 : ExitCodes.CHECK_FAILED;
       }
       signals.add("HUP", () -> readTemplatesAgain(source));
-      loop.follow();
+      loop.follow(false);
       return 0;
     }
   }
@@ -219,10 +220,7 @@ public final class SyncCommand implements Callable<Integer> {
     if (values == null) {
       return new FolderSource(agent.folder(folder()), folder());
     }
-    PropertyForm as =
-        PropertyForm.named(Objects.requireNonNullElse(form, "properties"))
-            .orElseThrow(
-                () -> new CliException("--as must be properties, yaml, flat, typed or env."));
+    PropertyForm as = EffectiveSource.form(Objects.requireNonNullElse(form, "properties"));
     return new EffectiveSource(
         values, as, reader.validEnvPrefix(), Objects.requireNonNullElse(file, as.fileName()));
   }

@@ -55,11 +55,40 @@ final class SyncLoop {
   }
 
   /**
+   * Updates the files for a program that is about to start. Unless it can use the existing files,
+   * this waits through an outage, and throws any other failure.
+   */
+  void prepare(boolean hasFiles) throws InterruptedException {
+    for (int failures = 0; ; ) {
+      try {
+        Snapshot snapshot = read(failures > 0);
+        String rejection = installer.install(snapshot);
+        installer.markStart();
+        if (!conclude(snapshot, rejection)) {
+          throw new CliException("The files were rejected.", 422);
+        }
+        return;
+      } catch (CliException | MusterException | IOException e) {
+        CliException failure = CliException.of(e);
+        if (hasFiles) {
+          notes.accept("Starting with the existing files. " + failure.getMessage());
+          return;
+        } else if (e instanceof IOException || !failure.isTransient()) {
+          throw failure;
+        }
+        pause("Waiting for the files: " + failure.getMessage(), ++failures);
+      }
+    }
+  }
+
+  /**
    * Follows the source for ever. A failure keeps the files. It is thrown only if it suggests a
    * mistake in the command: at the first attempt, or while there are no files to keep.
+   *
+   * @param isPrepared whether {@link #prepare} has returned, so that no failure is thrown
    */
-  void follow() throws InterruptedException {
-    boolean hasStarted = false;
+  void follow(boolean isPrepared) throws InterruptedException {
+    boolean hasStarted = isPrepared;
     for (int failures = 0; ; ) {
       boolean hasRead = false;
       try {
@@ -77,27 +106,26 @@ final class SyncLoop {
         if (mayBeMistake && (hasRead || !failure.isTransient())) {
           throw failure;
         }
-        pauseAfter(failure, ++failures);
+        pause("Keeping the files and retrying: " + failure.getMessage(), ++failures);
       }
     }
   }
 
-  private void pauseAfter(CliException failure, int failures) throws InterruptedException {
+  private void pause(String note, int failures) throws InterruptedException {
     if (Thread.interrupted()) {
       throw new InterruptedException();
     }
-    notes.accept("Keeping the files and retrying: " + failure.getMessage());
+    notes.accept(note);
     Thread.sleep(ExponentialBackoff.pauseMillis(failures, 1_000, 16_000));
   }
 
   /** Fails if the snapshot cannot be written as files. */
   private Snapshot read(boolean isLocal) throws IOException, InterruptedException {
     Snapshot snapshot = source.read(isLocal);
-    String problem = snapshot.problem();
+    SyncSource.Problem problem = snapshot.problem();
     if (problem != null) {
-      // The reason may name the keys of a secret item, so it is not part of the report.
-      reports.reportFailure(snapshot.revisions(), "The configuration cannot be written to the file.");
-      throw new CliException(problem, 422);
+      reports.reportFailure(snapshot.revisions(), problem.reported());
+      throw new CliException(problem.message(), 422);
     }
     return snapshot;
   }
@@ -130,7 +158,12 @@ final class SyncLoop {
   }
 
   private boolean install(Snapshot snapshot) throws IOException, InterruptedException {
-    String failure = installer.install(snapshot);
+    return conclude(snapshot, installer.install(snapshot));
+  }
+
+  /** Reports and confirms an update, and returns whether it has succeeded. */
+  private boolean conclude(Snapshot snapshot, @Nullable String failure)
+      throws InterruptedException {
     if (failure != null) {
       reports.reportFailure(snapshot.revisions(), failure);
       return false;

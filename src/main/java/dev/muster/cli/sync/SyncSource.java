@@ -17,21 +17,26 @@ interface SyncSource extends AutoCloseable {
   record Snapshot(
       Map<String, byte[]> files,
       Map<String, Long> revisions,
-      @Nullable String problem,
+      @Nullable Problem problem,
       SecretMask mask,
       Generation generation) {
-    Snapshot(
-        Map<String, byte[]> files,
-        Map<String, Long> revisions,
-        @Nullable String problem,
-        SecretMask mask) {
-      this(files, revisions, problem, mask, Generation.NONE);
+    Snapshot(Map<String, byte[]> files, Map<String, Long> revisions, SecretMask mask) {
+      this(files, revisions, null, mask, Generation.NONE);
     }
 
-    Snapshot(Map<String, byte[]> files, Map<String, Long> revisions, @Nullable String problem) {
-      this(files, revisions, problem, SecretMask.NONE);
+    static Snapshot unusable(Map<String, Long> revisions, Problem problem) {
+      return new Snapshot(Map.of(), revisions, problem, SecretMask.NONE, Generation.NONE);
+    }
+
+    /** The message may name the keys of a secret item, so it is not part of the report. */
+    static Snapshot unusable(Map<String, Long> revisions, String message) {
+      return unusable(
+          revisions, new Problem(message, "The configuration cannot be written to the file."));
     }
   }
+
+  /** Why there are no files, for the command's output and for the delivery report. */
+  record Problem(String message, String reported) {}
 
   /**
    * Reads all files. Their items come from one state of the cluster.

@@ -44,7 +44,6 @@ final class TemplateSource implements SyncSource {
   private volatile CompletableFuture<Boolean> newTemplates = new CompletableFuture<>();
 
   private boolean changesFiles;
-  private boolean hasStarted;
 
   /** The snapshots since the last one that the program has loaded. */
   private int attempts;
@@ -84,27 +83,52 @@ final class TemplateSource implements SyncSource {
     Map<String, Long> revisions = reading == null ? Map.of() : reading.response().revisions();
     SecretMask mask = reading == null ? SecretMask.NONE : reading.mask();
     if (reading != null && reading.problem() != null) {
-      return new Snapshot(Map.of(), revisions, reading.problem());
+      return Snapshot.unusable(revisions, reading.problem());
     }
+    Templates.Rendered rendered;
     try {
-      Templates.Rendered rendered = render(reading);
-      return new Snapshot(
-          rendered.files(), revisions, null, mask.retaining(usedValues), rendered.generation());
+      rendered = render(reading);
     } catch (CliException e) {
       if (e.isTransient() || e.hasCode(ApiClient.WRONG_CLUSTER)) {
         throw e;
       }
-      return new Snapshot(Map.of(), revisions, mask.apply(String.valueOf(e.getMessage())));
+      return Snapshot.unusable(revisions, mask.apply(String.valueOf(e.getMessage())));
     }
+    boolean replacesFile = directory.wouldReplace(rendered.files());
+    if (replacesFile && !used.isEmpty() && used.keySet().stream().allMatch(this::looksWrong)) {
+      return withoutInstances(revisions, mask);
+    }
+    used.keySet().stream()
+        .filter(lists::isAbsent)
+        .forEach(query -> warnings.accept("The service " + query.service() + " has no instances."));
+    changesFiles = replacesFile || directory.isReloadPending() || directory.isUnused();
+    return new Snapshot(
+        rendered.files(), revisions, null, mask.retaining(usedValues), rendered.generation());
+  }
+
+  /**
+   * Keeps the existing files. After an update from this cluster, a change has probably named the
+   * wrong service. Before one, the instances may still register, so this fails as in an outage.
+   */
+  private Snapshot withoutInstances(Map<String, Long> revisions, SecretMask mask) {
+    List<String> services = used.keySet().stream().map(Query::service).distinct().sorted().toList();
+    String reason =
+        mask.apply(
+            "The new files would have no instance of %s, so the existing ones stay."
+                .formatted(services));
+    String message =
+        reason + " Check the namespace and the names, register an instance, or remove the files.";
+    if (!lists.hasApplied()) {
+      throw new CliException(message, 503);
+    }
+    return Snapshot.unusable(revisions, new Problem(message, reason));
   }
 
   private Templates.Rendered render(AppValues.@Nullable Reading reading) throws IOException {
     used.clear();
     usedValues.clear();
-    Templates.Rendered rendered;
     try {
-      rendered =
-          templates.render(
+      return templates.render(
               new Templates.Data() {
                 @Override
                 public List<Map<String, Object>> instances(Query query) {
@@ -125,20 +149,6 @@ final class TemplateSource implements SyncSource {
     } finally {
       instances.forgetUnused();
     }
-    boolean replacesFile = directory.wouldReplace(rendered.files());
-    if (replacesFile && !used.isEmpty() && used.keySet().stream().allMatch(this::looksWrong)) {
-      // At the start, wait as for an unavailable server. Later, a change has probably caused this.
-      throw new CliException(
-          ("The new files would have no instance of %s, so the existing ones stay. Check the"
-                  + " namespace and the names, register an instance, or remove the files.")
-              .formatted(used.keySet().stream().map(Query::service).distinct().sorted().toList()),
-          hasStarted ? 422 : 503);
-    }
-    used.keySet().stream()
-        .filter(lists::isAbsent)
-        .forEach(query -> warnings.accept("The service " + query.service() + " has no instances."));
-    changesFiles = replacesFile || directory.isReloadPending() || directory.isUnused();
-    return rendered;
   }
 
   /**
@@ -171,7 +181,6 @@ final class TemplateSource implements SyncSource {
   @Override
   public void markApplied() throws InterruptedException {
     lists.markApplied(used.keySet(), changesFiles);
-    hasStarted = true;
     attempts = 0;
   }
 

@@ -240,6 +240,7 @@ class SyncTemplateTest extends CliFixture {
         "halted",
         () -> run(new ByteArrayOutputStream(), "rollout", "status", "edge.properties").exit() == 3);
     assertEquals("2 1", read("out/f"));
+    assertContains("no instance of [crat]", exits(3, "rollout", "status", "edge.properties").out());
 
     register("b", Map.of());
     awaitContent("out/f", "2 2");
@@ -262,21 +263,6 @@ class SyncTemplateTest extends CliFixture {
                 > 0);
     given().delete(api("/services/cart/instances/a")).then().statusCode(200);
     awaitContent("out/f", "");
-  }
-
-  @Test
-  void tmpProblems() throws Exception {
-    file("out/f", "by hand");
-    ok("config", "put", "edge.properties", file("values", "service=cart\n"));
-    start("{#for it in service(config('service'))}{it.id}{/for}", "--app=edge", "--client-name=edge-1", "--", "true");
-    awaitFailures("no instance of [cart]", 2);
-    System.out.println("ZZ1 " + run(new ByteArrayOutputStream(), "app", "status", "edge") + given().get("/api/v1/problems").asString());
-    register("a", Map.of());
-    awaitContent("out/f", "a");
-    Thread.sleep(1500);
-    ok("config", "put", "edge.properties", file("values", "service=pay\n"), "--bake=0s");
-    awaitFailures("no instance of [pay]", 2);
-    System.out.println("ZZ2 " + run(new ByteArrayOutputStream(), "app", "status", "edge") + given().get("/api/v1/problems").asString());
   }
 
   @Test
