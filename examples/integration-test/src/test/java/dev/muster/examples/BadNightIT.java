@@ -70,7 +70,7 @@ class BadNightIT {
         "PUT",
         "namespaces/shop/services/catalog/instances/1",
         JSON,
-        "{\"address\":\"127.0.0.1\",\"port\":%d,\"ttlSeconds\":0}".formatted(catalogPort));
+        "{\"address\":\"127.0.0.1\",\"port\":%d,\"ephemeral\":false}".formatted(catalogPort));
     addPrograms();
     for (Program program : programs) {
       publish(program.name, "EUR");
@@ -104,13 +104,13 @@ class BadNightIT {
     }
     startPrograms();
     var visits = customers.scheduleWithFixedDelay(this::visit, 0, 200, TimeUnit.MILLISECONDS);
-    awaitLog(NAMES, "unavailable|cannot reach");
-    awaitLog(List.of("cart", "storefront", "till"), "not registered yet");
+    awaitLog(NAMES, "no response from|cannot connect");
+    awaitLog(SERVICES, "not registered yet");
 
     // Muster returns empty, and knows no token.
     discardData("lost");
     shop.node.start();
-    awaitLog(NAMES, "invalid-token");
+    awaitLog(NAMES, "token is not valid");
     awaitLog(SERVICES, "regist.*invalid-token");
 
     // The backup is restored.
@@ -125,7 +125,7 @@ class BadNightIT {
       program.skipLog();
       grant(program.name, false);
     }
-    awaitLog(NAMES, "not-allowed");
+    awaitLog(NAMES, "permission denied");
     awaitLog(SERVICES, "regist.*not-allowed");
     for (String service : SERVICES) {
       eventually(() -> assertEquals("denied", application(service).getString("status"), service));
@@ -208,11 +208,14 @@ class BadNightIT {
     add(
         "legacy",
         command(
-            "run --app legacy --address 127.0.0.1 --port " + legacy,
+            "run --app legacy --files files --service catalog --address 127.0.0.1 --port " + legacy,
             "sh",
             "-c",
             server.formatted(Program.tool("jwebserver"), legacy)),
-        () -> fetch("GET", legacy, "/values"));
+        () -> {
+          var peers = JsonPath.from(fetch("GET", legacy, "/files/services/catalog.json"));
+          return fetch("GET", legacy, "/values") + " " + peers.getList("port");
+        });
 
     add(
         "edge",
@@ -227,7 +230,6 @@ class BadNightIT {
   private String expected(Program program, String currency) {
     return switch (program.name) {
       case "cart", "storefront" -> currency + " " + PRICE;
-      case "legacy" -> currency;
       default -> currency + " " + List.of(catalogPort);
     };
   }
