@@ -5,7 +5,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.sun.net.httpserver.HttpServer;
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -26,6 +29,11 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("release")
 class PythonAndNodeIT {
   private static final Path PAGE = Path.of("docs/guides/python-node.md");
+
+  /** The page of release 0.10.0, whose programs call Muster themselves. */
+  private static final Path RELEASED_PAGE =
+      Path.of("src/test/resources/recipes/python-node-0.10.0.txt");
+
   private static final Pattern BLOCK = Pattern.compile("(?s)```\\w+\n(.*?)```");
   private static final String SHOP = "/api/v1/namespaces/shop";
   private static final String PAYMENT = SHOP + "/services/payment";
@@ -34,13 +42,16 @@ class PythonAndNodeIT {
   private final int httpsPort = Ports.free();
   private final List<Program> programs = new ArrayList<>();
 
+  private final List<HttpServer> peers = new ArrayList<>();
+
   @TempDir Path directory;
+  private Path page = PAGE;
   private MusterProcess node;
   private String adminToken = "";
   private URI admin;
 
   /** A recipe, with a name and a port of its own in place of the page's. */
-  private record Program(String name, int port, Process wrapper, Path log) {
+  private record Program(String name, int port, String command, Process wrapper, Path log) {
     JsonNode answer() throws IOException {
       return CLIENT.get(URI.create("http://127.0.0.1:" + port), "/").json();
     }
@@ -74,6 +85,7 @@ class PythonAndNodeIT {
 
   @AfterEach
   void stop() {
+    peers.forEach(peer -> peer.stop(0));
     for (Program program : programs) {
       program.wrapper.descendants().forEach(ProcessHandle::destroyForcibly);
       program.wrapper.destroyForcibly().onExit().join();
@@ -84,7 +96,56 @@ class PythonAndNodeIT {
   }
 
   @Test
-  void bothFollowValuesAndInstancesThroughARotationAndAnOutage() throws Exception {
+  void bothCallTheirPeerAlsoAfterARestartDuringAnOutage() throws Exception {
+    servePayment("standby", 0);
+    servePayment("first", 1);
+    start("snake", "python3", ".py", "import json");
+    start("script", "node", ".mjs", "node:http");
+    awaitAnswers(3, "first");
+
+    for (Program program : programs) {
+      haltsABadCanary(program, awaitRegistration(program), "The check of");
+      assertTrue(Files.readString(program.log).contains("retries is not an integer"), this::logs);
+    }
+    servePayment("second", 1);
+    confirmADrain("second");
+    rotateTokens();
+    publish(4);
+    awaitAnswers(4, "second");
+
+    node.kill();
+    List<Program> stopped = stopPrograms();
+    programs.clear();
+    for (Program program : stopped) {
+      launch(program.name, program.port, program.command);
+    }
+    awaitAnswers(4, "second");
+    node.start().awaitReady();
+    publish(5);
+    servePayment("third", 1);
+    CLIENT.delete(admin, PAYMENT + "/instances/second").expect(200, 204);
+    awaitAnswers(5, "third");
+  }
+
+  /** Starts and registers an instance that responds with its ID. */
+  private void servePayment(String id, int weight) throws IOException {
+    var peer = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+    peer.createContext(
+        "/",
+        exchange -> {
+          try (exchange) {
+            exchange.sendResponseHeaders(200, 0);
+            exchange.getResponseBody().write(id.getBytes(UTF_8));
+          }
+        });
+    peer.start();
+    peers.add(peer);
+    register(id, "127.0.0.1", peer.getAddress().getPort(), weight);
+  }
+
+  @Test
+  void theReleasedRecipesFollowValuesAndInstancesThroughARotationAndAnOutage() throws Exception {
+    page = RELEASED_PAGE;
     register("standby", "10.0.0.7", 0);
     register("first", "10.0.0.8", 1);
     start("snake", "python3", ".py", "import json");
@@ -92,9 +153,10 @@ class PythonAndNodeIT {
     awaitAnswers(3, "10.0.0.8:8443");
 
     for (Program program : programs) {
-      haltsABadCanary(program, awaitRegistration(program));
+      haltsABadCanary(program, awaitRegistration(program), "retries is not an integer");
     }
-    confirmADrain();
+    register("second", "10.0.0.9", 1);
+    confirmADrain("10.0.0.9:8443");
     rotateTokens();
     publish(4);
     awaitAnswers(4, "10.0.0.9:8443");
@@ -106,12 +168,15 @@ class PythonAndNodeIT {
     awaitAnswers(5, "10.0.0.10:8443");
 
     assertEquals(2, CLIENT.get(admin, PAYMENT + "/subscribers").json().path("subscribers").size());
-    for (Program program : programs) {
-      program.wrapper.destroy();
-    }
-    programs.forEach(program -> program.wrapper.onExit().join());
+    stopPrograms();
     JsonNode drain = CLIENT.put(admin, PAYMENT + "/instances/third/drain", "").expect(200).json();
     assertEquals("[]", drain.path("unconfirmed").toString(), "A drain waits for an ended program.");
+  }
+
+  private List<Program> stopPrograms() {
+    programs.forEach(program -> program.wrapper.destroy());
+    programs.forEach(program -> program.wrapper.onExit().join());
+    return List.copyOf(programs);
   }
 
   private void start(String name, String interpreter, String extension, String code)
@@ -126,10 +191,14 @@ class PythonAndNodeIT {
             .replaceFirst("https://.*", servers)
             .replace("muster run", "exec \"${MUSTER[@]}\" run")
             .replace("python3 " + name + ".py", interpreter + " " + name + extension);
+    launch(name, port, command);
+  }
+
+  private void launch(String name, int port, String command) throws IOException {
     Path log = directory.resolve(name + ".log");
     Process wrapper = shell(command).redirectOutput(log.toFile()).start();
     Guardian.guard(wrapper);
-    programs.add(new Program(name, port, wrapper, log));
+    programs.add(new Program(name, port, command, wrapper, log));
   }
 
   /** Returns the client that has both registered the program and applied its live value. */
@@ -149,26 +218,25 @@ class PythonAndNodeIT {
     return client;
   }
 
-  private void haltsABadCanary(Program program, String client) throws IOException {
+  private void haltsABadCanary(Program program, String client, String reason) throws IOException {
     String rollout = SHOP + "/rollouts/" + program.name + "/live.json";
     CLIENT.put(admin, rollout + "?clients=" + client, "{\"retries\": \"banana\"}").expect(201);
     await(
         "the halt",
         () -> CLIENT.get(admin, rollout).json().at("/rollout/state").asText().equals("halted"));
     String why = CLIENT.get(admin, rollout).json().at("/rollout/why").asText();
-    assertTrue(why.contains("retries is not an integer"), why);
+    assertTrue(why.contains(reason), why);
     assertEquals(3, program.answer().path("retries").asInt());
     CLIENT.delete(admin, rollout).expect(200, 204);
   }
 
-  private void confirmADrain() throws IOException {
-    register("second", "10.0.0.9", 1);
+  private void confirmADrain(String remaining) throws IOException {
     String drain = PAYMENT + "/instances/first/drain";
     await(
         "both confirm the drain",
         () -> CLIENT.put(admin, drain, "").json().path("unconfirmed").toString().equals("[]"));
     for (Program program : programs) {
-      assertEquals("10.0.0.9:8443", program.answer().path("payment").asText());
+      assertEquals(remaining, program.answer().path("payment").asText());
     }
   }
 
@@ -215,7 +283,11 @@ class PythonAndNodeIT {
   }
 
   private void register(String id, String address, int weight) throws IOException {
-    var instance = Map.of("address", address, "port", 8443, "ephemeral", false, "weight", weight);
+    register(id, address, 8443, weight);
+  }
+
+  private void register(String id, String address, int port, int weight) throws IOException {
+    var instance = Map.of("address", address, "port", port, "ephemeral", false, "weight", weight);
     CLIENT.putJson(admin, PAYMENT + "/instances/" + id, instance).expect(201);
   }
 
@@ -254,9 +326,9 @@ class PythonAndNodeIT {
     return all.toString();
   }
 
-  private static String block(String text, String name, int port) throws IOException {
+  private String block(String text, String name, int port) throws IOException {
     return BLOCK
-        .matcher(Files.readString(PAGE))
+        .matcher(Files.readString(page))
         .results()
         .map(found -> found.group(1))
         .filter(code -> code.contains(text))
@@ -289,6 +361,7 @@ class PythonAndNodeIT {
             .redirectErrorStream(true);
     Map<String, String> variables = builder.environment();
     variables.keySet().removeIf(name -> name.startsWith("MUSTER_") || name.equals("PORT"));
+    variables.put("XDG_CACHE_HOME", directory.resolve("cache").toString());
     variables.put("JAVA", Path.of(System.getProperty("java.home"), "bin", "java").toString());
     variables.put("JAR", MusterProcess.jar().toAbsolutePath().toString());
     return builder;

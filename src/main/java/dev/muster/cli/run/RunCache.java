@@ -8,6 +8,7 @@ import dev.muster.cli.api.CliException;
 import dev.muster.cli.api.ConnectionOptions;
 import dev.muster.cli.output.Terminal;
 import dev.muster.cli.reader.EffectiveResponse;
+import dev.muster.client.internal.cache.CacheKey;
 import dev.muster.file.Platform;
 import dev.muster.file.StagedFile;
 import java.io.IOException;
@@ -32,6 +33,8 @@ import org.jspecify.annotations.Nullable;
  */
 final class RunCache {
   private static final String ENCRYPTED = "encrypted";
+  private static final byte[] KEY_PURPOSE =
+      "muster-run-cache aes-gcm 1".getBytes(StandardCharsets.UTF_8);
   private static final int KEY_BYTES_MIN = 16;
   private static final int KEY_BYTES_MAX = 1 << 20;
 
@@ -42,7 +45,7 @@ final class RunCache {
   private final Path file;
 
   /** The key of the credential as it was last read, or null without one. */
-  private @Nullable RunCacheKey key;
+  private @Nullable CacheKey key;
 
   private boolean hasSecret;
 
@@ -117,7 +120,7 @@ final class RunCache {
    *     same password from before its item became a secret
    */
   synchronized void protect(EffectiveResponse latest) throws IOException {
-    RunCacheKey current = currentKey();
+    CacheKey current = currentKey();
     if (current == null) {
       return;
     }
@@ -138,7 +141,7 @@ final class RunCache {
    * Encrypts this cache, and the application's caches for other options, such as an earlier
    * deployment's labels, if they have a secret too. Deletes what killed writers have left of them.
    */
-  private void encryptPlainFiles(EffectiveResponse latest, RunCacheKey current) throws IOException {
+  private void encryptPlainFiles(EffectiveResponse latest, CacheKey current) throws IOException {
     List<Path> all = List.of();
     if (Files.isDirectory(directory)) {
       try (Stream<Path> listed = Files.list(directory)) {
@@ -175,10 +178,10 @@ final class RunCache {
   }
 
   /** Returns null without a credential. While it is unreadable or empty, the last key stays. */
-  private @Nullable RunCacheKey currentKey() throws IOException {
+  private @Nullable CacheKey currentKey() throws IOException {
     try {
       Optional<String> credential = keyFile == null ? connection.token() : readKey(keyFile);
-      return credential.filter(text -> !text.isEmpty()).map(RunCacheKey::new).orElse(key);
+      return credential.filter(text -> !text.isEmpty()).map(text -> new CacheKey(text, KEY_PURPOSE)).orElse(key);
     } catch (IOException e) {
       if (key == null) {
         throw e;
@@ -210,22 +213,22 @@ final class RunCache {
     }
   }
 
-  private static Optional<byte[]> open(JsonNode saved, @Nullable RunCacheKey key) {
+  private static Optional<byte[]> open(JsonNode saved, @Nullable CacheKey key) {
     try {
       return key == null
           ? Optional.empty()
-          : key.decrypt(Base64.getDecoder().decode(saved.path(ENCRYPTED).asText()));
+          : Optional.ofNullable(key.decrypt(0, Base64.getDecoder().decode(saved.path(ENCRYPTED).asText())));
     } catch (IllegalArgumentException damaged) {
       return Optional.empty();
     }
   }
 
-  private static void store(Path file, byte[] plain, @Nullable RunCacheKey key) throws IOException {
+  private static void store(Path file, byte[] plain, @Nullable CacheKey key) throws IOException {
     try (var staged = new StagedFile(file)) {
       staged.write(
           key == null
               ? plain
-              : ApiClient.JSON.writeValueAsBytes(Map.of(ENCRYPTED, key.encrypt(plain))));
+              : ApiClient.JSON.writeValueAsBytes(Map.of(ENCRYPTED, key.encrypt(new byte[0], plain))));
       staged.replace();
     }
   }

@@ -21,7 +21,7 @@ final class DeliveryReports {
   private Map<String, Long> unsent = new HashMap<>();
 
   /** The cluster that those revisions belong to. */
-  private String cluster = "";
+  private String installedFrom = "";
 
   /** The items that have changed since the files were those that the program started with. */
   private final Set<String> awaitingRestart = new HashSet<>();
@@ -39,25 +39,25 @@ final class DeliveryReports {
   }
 
   /** Reports a failure for each new revision, which halts its rollout. */
-  synchronized void reportFailure(Map<String, Long> revisions, String reason) {
+  synchronized void reportFailure(String cluster, Map<String, Long> revisions, String reason) {
     if (installed.isEmpty() && !startsProgram) {
       return;
     }
-    unsent.keySet().removeAll(changes(revisions).keySet());
-    changes(revisions)
+    unsent.keySet().removeAll(changes(cluster, revisions).keySet());
+    changes(cluster, revisions)
         .forEach((item, revision) ->
-            agent.report(agent.cluster(), item, revision, Verdict.failed(reason)));
+            agent.report(cluster, item, revision, Verdict.failed(reason)));
   }
 
   /** Reports that the files have these revisions. */
-  synchronized void reportInstalled(Map<String, Long> revisions, boolean needsRestart) {
+  synchronized void reportInstalled(String cluster, Map<String, Long> revisions, boolean needsRestart) {
     if (needsRestart) {
-      awaitingRestart.addAll(changes(revisions).keySet());
+      awaitingRestart.addAll(changes(cluster, revisions).keySet());
     } else {
       awaitingRestart.clear();
     }
     installed = revisions;
-    cluster = agent.cluster();
+    installedFrom = cluster;
     unsent = new HashMap<>(revisions);
     if (isUp) {
       send();
@@ -72,14 +72,14 @@ final class DeliveryReports {
   private void send() {
     unsent.forEach((item, revision) -> {
       var verdict = Verdict.valid(awaitingRestart.contains(item), false, List.of(), List.of());
-      agent.report(cluster, item, revision, verdict);
+      agent.report(installedFrom, item, revision, verdict);
     });
     unsent.clear();
   }
 
-  private Map<String, Long> changes(Map<String, Long> revisions) {
+  private Map<String, Long> changes(String cluster, Map<String, Long> revisions) {
     Map<String, Long> changes = new HashMap<>(revisions);
-    if (cluster.equals(agent.cluster())) {
+    if (cluster.equals(installedFrom)) {
       installed.forEach(changes::remove);
     }
     return changes;

@@ -1,10 +1,12 @@
 package dev.muster.cli.sync;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.muster.cli.api.ApiClient;
 import dev.muster.cli.sync.InstanceLists.Query;
 import dev.muster.client.internal.agent.Agent;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -14,6 +16,8 @@ import java.util.function.Consumer;
 
 /** For each of some services, a JSON array of the instances that get traffic. */
 final class ServiceSource implements SyncSource {
+  private static final Duration RETRY_PAUSE = Duration.ofSeconds(5);
+
   private final List<Query> queries;
   private final InstanceLists lists;
   private final SyncDirectory directory;
@@ -23,6 +27,7 @@ final class ServiceSource implements SyncSource {
   private final Set<Query> known = new HashSet<>();
 
   private boolean replacesFile;
+  private boolean isApplied;
 
   ServiceSource(
       List<String> services,
@@ -42,6 +47,7 @@ final class ServiceSource implements SyncSource {
 
   @Override
   public Snapshot read(boolean isLocal) throws IOException, InterruptedException {
+    isApplied = false;
     lists.refresh();
     if (!lists.hasApplied()) {
       known.clear();
@@ -57,7 +63,10 @@ final class ServiceSource implements SyncSource {
   /** A cluster that is new, or still being restored, takes no instances away. */
   private byte[] content(Query query) throws IOException {
     List<JsonNode> instances =
-        lists.get(query).stream().filter(TemplateInstances::getsTraffic).toList();
+        lists.get(query).stream()
+            .filter(TemplateInstances::getsTraffic)
+            .map(ServiceSource::withEndpoint)
+            .toList();
     if (!lists.isAbsent(query)) {
       known.add(query);
     } else if (!known.contains(query)) {
@@ -71,14 +80,25 @@ final class ServiceSource implements SyncSource {
     return ApiClient.JSON.writeValueAsBytes(instances);
   }
 
+  /** Adds the address and the port as a URL has them. */
+  private static JsonNode withEndpoint(JsonNode instance) {
+    String address = instance.path("address").asText();
+    String host = address.contains(":") ? "[" + address + "]" : address;
+    return instance.<ObjectNode>deepCopy().put("endpoint", host + ":" + instance.path("port"));
+  }
+
   @Override
   public void markApplied() throws InterruptedException {
     lists.markApplied(Set.copyOf(queries), replacesFile);
     replacesFile = false;
+    isApplied = true;
   }
 
   @Override
   public boolean awaitChange(Agent agent) throws InterruptedException {
+    if (!isApplied) {
+      Thread.sleep(RETRY_PAUSE); // A poll for the unconfirmed lists would not wait.
+    }
     return agent.awaitChange(lists.poll());
   }
 

@@ -10,6 +10,7 @@ import dev.muster.concurrent.ExponentialBackoff;
 import dev.muster.concurrent.Threads;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
@@ -28,6 +29,11 @@ final class SyncLoop {
   private final DeliveryReports reports;
   private final @Nullable String lock;
   private final Consumer<String> notes;
+
+  /** The last snapshot that could be read, and the cluster that its revisions belong to. */
+  private Snapshot snapshot = new Snapshot(Map.of(), Map.of(), SecretMask.NONE);
+
+  private String cluster = "";
 
   /**
    * Creates a loop.
@@ -51,7 +57,8 @@ final class SyncLoop {
 
   /** Updates the files once, and returns whether the program has accepted them. */
   boolean update() throws IOException, InterruptedException {
-    return apply(read(false));
+    read(false);
+    return apply();
   }
 
   /**
@@ -61,10 +68,10 @@ final class SyncLoop {
   void prepare(boolean hasFiles) throws InterruptedException {
     for (int failures = 0; ; ) {
       try {
-        Snapshot snapshot = read(failures > 0);
+        read(failures > 0);
         String rejection = installer.install(snapshot);
         installer.markStart();
-        if (!conclude(snapshot, rejection)) {
+        if (!conclude(rejection)) {
           throw new CliException("The files were rejected.", 422);
         }
         return;
@@ -93,10 +100,10 @@ final class SyncLoop {
       boolean hasRead = false;
       try {
         // Without a quorum, old files are better than none. The next update replaces them.
-        Snapshot snapshot = read(failures > 0 && !hasStarted && installer.isUnused());
+        read(failures > 0 && !hasStarted && installer.isUnused());
         hasRead = true;
         do {
-          apply(snapshot);
+          apply();
           hasStarted = true;
           failures = 0;
         } while (!source.awaitChange(agent));
@@ -119,24 +126,26 @@ final class SyncLoop {
     Thread.sleep(ExponentialBackoff.pauseMillis(failures, 1_000, 16_000));
   }
 
-  /** Fails if the snapshot cannot be written as files. */
-  private Snapshot read(boolean isLocal) throws IOException, InterruptedException {
-    Snapshot snapshot = source.read(isLocal);
-    SyncSource.Problem problem = snapshot.problem();
+  /** Replaces the snapshot. Fails if the new one cannot be written as files. */
+  private void read(boolean isLocal) throws IOException, InterruptedException {
+    Snapshot next = source.read(isLocal);
+    SyncSource.Problem problem = next.problem();
     if (problem != null) {
-      reports.reportFailure(snapshot.revisions(), problem.reported());
+      reports.reportFailure(agent.cluster(), next.revisions(), problem.reported());
       throw new CliException(problem.message(), 422);
     }
-    return snapshot;
+    snapshot = next;
+    cluster = agent.cluster();
   }
 
-  private boolean apply(Snapshot snapshot) throws IOException, InterruptedException {
+  private boolean apply() throws IOException, InterruptedException {
     if (lock == null || !installer.needsUpdate(snapshot.files())) {
-      return install(snapshot);
+      return conclude(installer.install(snapshot));
     }
     try (Session session = agent.client().openSession(LOCK_TTL);
         Held _ = awaitTurn(session, lock)) {
-      return install(read(false)); // The change may have been withdrawn meanwhile.
+      read(false); // The change may have been withdrawn meanwhile.
+      return conclude(installer.install(snapshot));
     }
   }
 
@@ -157,18 +166,14 @@ final class SyncLoop {
     }
   }
 
-  private boolean install(Snapshot snapshot) throws IOException, InterruptedException {
-    return conclude(snapshot, installer.install(snapshot));
-  }
-
   /** Reports and confirms an update, and returns whether it has succeeded. */
-  private boolean conclude(Snapshot snapshot, @Nullable String failure)
+  private boolean conclude(@Nullable String failure)
       throws InterruptedException {
     if (failure != null) {
-      reports.reportFailure(snapshot.revisions(), failure);
+      reports.reportFailure(cluster, snapshot.revisions(), failure);
       return false;
     }
-    reports.reportInstalled(snapshot.revisions(), installer.needsRestart(snapshot.files()));
+    reports.reportInstalled(cluster, snapshot.revisions(), installer.needsRestart(snapshot.files()));
     source.markApplied();
     return true;
   }

@@ -9,7 +9,9 @@ import dev.muster.cli.CliFixture;
 import dev.muster.cli.RunProxy;
 import dev.muster.cli.api.ApiClient;
 import dev.muster.cluster.Await;
+import dev.muster.protocol.rest.DnsAndChecks;
 import io.quarkus.test.junit.QuarkusTest;
+import io.quarkus.test.junit.TestProfile;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.net.URI;
@@ -21,12 +23,11 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Tests the files that {@code muster run} keeps for its program. */
+/** Tests the files that {@code muster run} keeps for its program. The profile only moves these slow tests to the extended tier. */
 @QuarkusTest
-@Tag("extended")
+@TestProfile(DnsAndChecks.class)
 class RunFilesTest extends CliFixture {
   /** Copies its files at the start and on SIGHUP. */
   private static final String PROGRAM =

@@ -86,6 +86,16 @@ class SyncSecretsTest extends CliFixture {
         PosixFilePermissions.toString(Files.getPosixFilePermissions(Path.of(out, "a.conf"))));
   }
 
+  @Test
+  void aFolderNeedsOnlyItsOwnGrant() throws IOException {
+    ok("config", "put", "own/a.txt", file("a", "one"));
+    ok("role", "put", namespace, "--grant", "read:/namespaces/" + namespace + "/configs/own");
+    String token = file("token", ok("token", "create", namespace, "--role", namespace).out());
+
+    ok("sync", directory.toString(), "--prefix=own", "--once", "--token-file=" + token);
+    assertEquals("one", Files.readString(directory.resolve("a.txt")));
+  }
+
   @ParameterizedTest
   @ValueSource(strings = {"--app=gate", "--prefix=gate/"})
   void theReloadCommandsOutputIsMasked(String source) throws IOException {

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * Encrypts cache files with AES-256-GCM, under a key derived from a credential. An encrypted file
  * consists of a line that names the format, a random nonce and the encrypted plain file.
  */
-final class CacheKey {
+public final class CacheKey {
   private static final byte[] MAGIC = "muster-cache aes-gcm 1\n".getBytes(StandardCharsets.UTF_8);
   private static final int NONCE_BYTES = 12;
   private static final int TAG_BYTES = 16;
@@ -28,11 +28,15 @@ final class CacheKey {
     this.key = key;
   }
 
-  /** The credential is the HMAC's message: as its key, a long one would count only by its hash. */
   CacheKey(String credential) {
+    this(credential, MAGIC);
+  }
+
+  /** The credential is the HMAC's message: as its key, a long one would count only by its hash. */
+  public CacheKey(String credential, byte[] purpose) {
     try {
       Mac mac = Mac.getInstance("HmacSHA256");
-      mac.init(new SecretKeySpec(MAGIC, "HmacSHA256"));
+      mac.init(new SecretKeySpec(purpose, "HmacSHA256"));
       key = mac.doFinal(credential.getBytes(StandardCharsets.UTF_8));
     } catch (GeneralSecurityException e) {
       throw new IllegalStateException(e); // Every Java platform has HMAC-SHA256.
@@ -44,7 +48,7 @@ final class CacheKey {
         && Arrays.equals(file, 0, MAGIC.length, MAGIC, 0, MAGIC.length);
   }
 
-  boolean isSameAs(CacheKey other) {
+  public boolean isSameAs(CacheKey other) {
     return MessageDigest.isEqual(key, other.key);
   }
 
@@ -60,12 +64,17 @@ final class CacheKey {
   }
 
   byte[] encrypt(byte[] plain) {
+    return encrypt(MAGIC, plain);
+  }
+
+  /** Returns the header, followed by a random nonce and the encrypted bytes. */
+  public byte[] encrypt(byte[] header, byte[] plain) {
     byte[] nonce = new byte[NONCE_BYTES];
     new SecureRandom().nextBytes(nonce);
     try {
       byte[] encrypted = cipher(Cipher.ENCRYPT_MODE, nonce).doFinal(plain);
-      return ByteBuffer.allocate(MAGIC.length + NONCE_BYTES + encrypted.length)
-          .put(MAGIC)
+      return ByteBuffer.allocate(header.length + NONCE_BYTES + encrypted.length)
+          .put(header)
           .put(nonce)
           .put(encrypted)
           .array();
@@ -78,9 +87,17 @@ final class CacheKey {
    * Decrypts a file that {@link #isEncrypted}. Returns null if it has another key or is damaged.
    */
   byte @Nullable [] decrypt(byte[] file) {
-    int start = MAGIC.length + NONCE_BYTES;
+    return decrypt(MAGIC.length, file);
+  }
+
+  /** Decrypts what follows a header. Returns null if it has another key or is damaged. */
+  public byte @Nullable [] decrypt(int headerBytes, byte[] file) {
+    int start = headerBytes + NONCE_BYTES;
+    if (file.length < start + TAG_BYTES) {
+      return null;
+    }
     try {
-      return cipher(Cipher.DECRYPT_MODE, Arrays.copyOfRange(file, MAGIC.length, start))
+      return cipher(Cipher.DECRYPT_MODE, Arrays.copyOfRange(file, headerBytes, start))
           .doFinal(file, start, file.length - start);
     } catch (AEADBadTagException e) {
       return null;
