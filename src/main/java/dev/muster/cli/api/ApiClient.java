@@ -57,7 +57,9 @@ public final class ApiClient implements LazyMapper {
     this.token = token;
     boolean isPlain = servers.stream().allMatch(server -> "http".equals(server.getScheme()));
     this.http =
-        isPlain && caFile == null ? builder().sslContext(TlsFiles.trustingNobody()).build() : client(caFile);
+        isPlain && caFile == null
+            ? builder().sslContext(TlsFiles.trustingNobody()).build()
+            : client(caFile);
   }
 
   public static HttpClient client(@Nullable Path caFile) {
@@ -192,7 +194,8 @@ public final class ApiClient implements LazyMapper {
           response.headers().firstValue("Muster-Cluster").ifPresent(identity -> cluster = identity);
         }
         if (response.statusCode() >= 300 && response.statusCode() != 304) {
-          failure = error(response).withQuorumAdvice(server.toString(), request.hasChosenConsistency());
+          failure =
+              error(response).withQuorumAdvice(server.toString(), request.hasChosenConsistency());
         } else if (request.isIdlePoll(response.statusCode())
             && response.headers().firstValue("Muster-Cut-Off").isPresent()) {
           response.body().close();

@@ -52,6 +52,8 @@ public final class ReaderOptions {
   }
 
   List<String> profiles() {
-    return profile == null ? List.of() : Stream.of(profile.split(",", -1)).map(String::strip).toList();
+    return profile == null
+        ? List.of()
+        : Stream.of(profile.split(",", -1)).map(String::strip).toList();
   }
 }

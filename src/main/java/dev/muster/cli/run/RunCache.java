@@ -9,6 +9,7 @@ import dev.muster.cli.api.ConnectionOptions;
 import dev.muster.cli.output.Terminal;
 import dev.muster.cli.reader.EffectiveResponse;
 import dev.muster.client.internal.cache.CacheKey;
+import dev.muster.client.internal.cache.KeyHandover;
 import dev.muster.file.Platform;
 import dev.muster.file.StagedFile;
 import java.io.IOException;
@@ -33,8 +34,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class RunCache {
   private static final String ENCRYPTED = "encrypted";
-  private static final byte[] KEY_PURPOSE =
-      "muster-run-cache aes-gcm 1".getBytes(StandardCharsets.UTF_8);
+  private static final String PURPOSE = "muster-run-cache aes-gcm 1";
   private static final int KEY_BYTES_MIN = 16;
   private static final int KEY_BYTES_MAX = 1 << 20;
 
@@ -43,6 +43,9 @@ final class RunCache {
   private final @Nullable Path keyFile;
   private final Path directory;
   private final Path file;
+
+  /** Null unless the key comes from {@code --token-file}. */
+  private final @Nullable KeyHandover handover;
 
   /** The key of the credential as it was last read, or null without one. */
   private @Nullable CacheKey key;
@@ -65,6 +68,9 @@ final class RunCache {
     directory = options.cacheDirectory;
     file =
         directory.resolve(UUID.nameUUIDFromBytes(name.getBytes(StandardCharsets.UTF_8)) + ".json");
+    Path tokenFile = keyFile == null ? connection.tokenFile : null;
+    handover =
+        tokenFile == null ? null : new KeyHandover(directory, name + tokenFile.toAbsolutePath());
   }
 
   /**
@@ -75,6 +81,10 @@ final class RunCache {
     key = currentKey();
     try {
       JsonNode saved = ApiClient.JSON.readTree(Files.readAllBytes(file));
+      if (handover != null && saved.has(ENCRYPTED) && open(saved, key).isEmpty()) {
+        // The token may have rotated since the last run. If so, protect() follows it.
+        key = Optional.ofNullable(handover.receive()).orElse(key);
+      }
       var response = response(saved.has(ENCRYPTED) ? decrypt(saved) : saved);
       if (response.revisions().isEmpty()) {
         throw new IOException("it is damaged");
@@ -135,6 +145,18 @@ final class RunCache {
       encryptPlainFiles(latest, current);
       hasSecret = true;
     }
+    if (hasSecret && handover != null) {
+      leaveKey(handover, current);
+    }
+  }
+
+  /** A failure must not keep the cache itself from being written. */
+  private void leaveKey(KeyHandover next, CacheKey current) {
+    try {
+      next.leave(current);
+    } catch (IOException e) {
+      terminal.note("muster: Cannot keep the cache's key: " + CliException.of(e).getMessage());
+    }
   }
 
   /**
@@ -181,7 +203,7 @@ final class RunCache {
   private @Nullable CacheKey currentKey() throws IOException {
     try {
       Optional<String> credential = keyFile == null ? connection.token() : readKey(keyFile);
-      return credential.filter(text -> !text.isEmpty()).map(text -> new CacheKey(text, KEY_PURPOSE)).orElse(key);
+      return credential.filter(text -> !text.isEmpty()).map(text -> new CacheKey(PURPOSE, text)).orElse(key);
     } catch (IOException e) {
       if (key == null) {
         throw e;
@@ -217,7 +239,7 @@ final class RunCache {
     try {
       return key == null
           ? Optional.empty()
-          : Optional.ofNullable(key.decrypt(0, Base64.getDecoder().decode(saved.path(ENCRYPTED).asText())));
+          : Optional.ofNullable(key.open(Base64.getDecoder().decode(saved.path(ENCRYPTED).asText())));
     } catch (IllegalArgumentException damaged) {
       return Optional.empty();
     }
@@ -228,7 +250,7 @@ final class RunCache {
       staged.write(
           key == null
               ? plain
-              : ApiClient.JSON.writeValueAsBytes(Map.of(ENCRYPTED, key.encrypt(new byte[0], plain))));
+              : ApiClient.JSON.writeValueAsBytes(Map.of(ENCRYPTED, key.seal(plain))));
       staged.replace();
     }
   }

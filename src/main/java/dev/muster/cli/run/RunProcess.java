@@ -50,7 +50,11 @@ final class RunProcess {
    * @param onProven is called repeatedly with the latest version whose variables are known to run
    */
   RunProcess(
-      RunClient client, RunWatch watch, ProgramFiles files, boolean isOnProbation, Consumer<RunValues> onProven) {
+      RunClient client,
+      RunWatch watch,
+      ProgramFiles files,
+      boolean isOnProbation,
+      Consumer<RunValues> onProven) {
     this.client = client;
     this.options = client.options;
     this.watch = watch;

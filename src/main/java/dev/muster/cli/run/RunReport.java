@@ -75,19 +75,13 @@ final class RunReport {
   private static List<String> suspects(RunValues before, RunValues after) {
     List<String> changed = after.itemsChangedSince(before);
     return changed.isEmpty()
-        ? after.revisions().keySet().stream()
-            .reduce((weaker, stronger) -> stronger)
-            .stream()
+        ? after.revisions().keySet().stream().reduce((weaker, stronger) -> stronger).stream()
             .toList()
         : changed;
   }
 
   /** Omits the keys of secrets, because a typing error can make a value part of a key. */
   private static List<String> names(List<Use> uses) {
-    return uses.stream()
-        .filter(use -> !use.isSecret)
-        .map(Use::key)
-        .sorted()
-        .toList();
+    return uses.stream().filter(use -> !use.isSecret).map(Use::key).sorted().toList();
   }
 }

@@ -45,12 +45,12 @@ final class DeliveryReports {
     }
     unsent.keySet().removeAll(changes(cluster, revisions).keySet());
     changes(cluster, revisions)
-        .forEach((item, revision) ->
-            agent.report(cluster, item, revision, Verdict.failed(reason)));
+        .forEach((item, revision) -> agent.report(cluster, item, revision, Verdict.failed(reason)));
   }
 
   /** Reports that the files have these revisions. */
-  synchronized void reportInstalled(String cluster, Map<String, Long> revisions, boolean needsRestart) {
+  synchronized void reportInstalled(
+      String cluster, Map<String, Long> revisions, boolean needsRestart) {
     if (needsRestart) {
       awaitingRestart.addAll(changes(cluster, revisions).keySet());
     } else {

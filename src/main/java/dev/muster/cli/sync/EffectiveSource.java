@@ -47,9 +47,7 @@ final class EffectiveSource implements SyncSource {
     }
     try {
       return new Snapshot(
-          Map.of(file, form.write(reading.properties(), envPrefix)),
-          revisions,
-          reading.mask());
+          Map.of(file, form.write(reading.properties(), envPrefix)), revisions, reading.mask());
     } catch (MusterException e) {
       return Snapshot.unusable(revisions, e.detail());
     }

@@ -28,10 +28,7 @@ final class FileInstaller {
   private Map<String, byte[]> initialFiles = Map.of();
 
   FileInstaller(
-      SyncDirectory files,
-      @Nullable FileCheck check,
-      @Nullable Reload reload,
-      Terminal terminal) {
+      SyncDirectory files, @Nullable FileCheck check, @Nullable Reload reload, Terminal terminal) {
     this.files = files;
     this.check = check;
     this.reload = reload;

@@ -167,13 +167,13 @@ final class SyncLoop {
   }
 
   /** Reports and confirms an update, and returns whether it has succeeded. */
-  private boolean conclude(@Nullable String failure)
-      throws InterruptedException {
+  private boolean conclude(@Nullable String failure) throws InterruptedException {
     if (failure != null) {
       reports.reportFailure(cluster, snapshot.revisions(), failure);
       return false;
     }
-    reports.reportInstalled(cluster, snapshot.revisions(), installer.needsRestart(snapshot.files()));
+    reports.reportInstalled(
+        cluster, snapshot.revisions(), installer.needsRestart(snapshot.files()));
     source.markApplied();
     return true;
   }

@@ -129,23 +129,23 @@ final class TemplateSource implements SyncSource {
     usedValues.clear();
     try {
       return templates.render(
-              new Templates.Data() {
-                @Override
-                public List<Map<String, Object>> instances(Query query) {
-                  return used.computeIfAbsent(query, first -> instances.of(query, lists.get(query)));
-                }
+          new Templates.Data() {
+            @Override
+            public List<Map<String, Object>> instances(Query query) {
+              return used.computeIfAbsent(query, first -> instances.of(query, lists.get(query)));
+            }
 
-                @Override
-                public @Nullable Property property(String key) {
-                  return propertyOf(reading, key);
-                }
+            @Override
+            public @Nullable Property property(String key) {
+              return propertyOf(reading, key);
+            }
 
-                @Override
-                public Set<String> keys() {
-                  return reading == null ? Set.of() : reading.properties().keySet();
-                }
-              },
-              directory.salt());
+            @Override
+            public Set<String> keys() {
+              return reading == null ? Set.of() : reading.properties().keySet();
+            }
+          },
+          directory.salt());
     } finally {
       instances.forgetUnused();
     }

@@ -208,7 +208,9 @@ class RunCommandTest extends CliFixture {
         consent -> proxy.consents.stream().noneMatch(each -> each.path("exiting").asBoolean());
     put("web.properties", "pool=2");
     await(true, () -> proxy.consents.stream().anyMatch(each -> each.path("exiting").asBoolean()));
-    await(true, () -> proxy.requests.lastIndexOf("DELETE drain") > proxy.requests.indexOf("PUT drain"));
+    await(
+        true,
+        () -> proxy.requests.lastIndexOf("DELETE drain") > proxy.requests.indexOf("PUT drain"));
     await(false, () -> proxy.consents.get(proxy.consents.size() - 1).path("exiting").asBoolean());
     await(1, this::passing);
     assertEquals(List.of("1"), starts());

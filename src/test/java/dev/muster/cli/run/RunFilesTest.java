@@ -25,7 +25,10 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Tests the files that {@code muster run} keeps for its program. The profile only moves these slow tests to the extended tier. */
+/**
+ * Tests the files that {@code muster run} keeps for its program. The profile only moves these slow
+ * tests to the extended tier.
+ */
 @QuarkusTest
 @TestProfile(DnsAndChecks.class)
 class RunFilesTest extends CliFixture {
@@ -68,7 +71,10 @@ class RunFilesTest extends CliFixture {
   private void register(String id, int weight) {
     given()
         .contentType("application/json")
-        .body("{\"address\": \"10.0.0.1\", \"port\": 80, \"ttlSeconds\": 600, \"weight\": " + weight + "}")
+        .body(
+            "{\"address\": \"10.0.0.1\", \"port\": 80, \"ttlSeconds\": 600, \"weight\": "
+                + weight
+                + "}")
         .put(api("/services/pay/instances/" + id))
         .then()
         .statusCode(201);
@@ -90,7 +96,8 @@ class RunFilesTest extends CliFixture {
     file("running", "");
     String[] command = arguments(options);
     wrapper =
-        CompletableFuture.supplyAsync(() -> run(out, log, command), task -> new Thread(task).start());
+        CompletableFuture.supplyAsync(
+            () -> run(out, log, command), task -> new Thread(task).start());
     await(true, () -> read("up").endsWith("\n"));
   }
 
@@ -105,7 +112,11 @@ class RunFilesTest extends CliFixture {
   }
 
   private List<String> ids(String name) throws IOException {
-    return ApiClient.JSON.readTree(read(name)).valueStream().map(each -> each.path("id").asText()).toList();
+    return ApiClient.JSON
+        .readTree(read(name))
+        .valueStream()
+        .map(each -> each.path("id").asText())
+        .toList();
   }
 
   private String check() throws IOException {
