@@ -26,12 +26,14 @@ public final class CommandTraining {
           "config get missing.yaml",
           "config list",
           "config put a.yaml token",
-          "services");
+          "services",
+          "lock a true");
 
   private static final String RESPONSE =
       """
       {"name": "a.yaml", "revision": 1, "code": "unknown-item", "detail": "", "next": null,
-       "items": [{"name": "a.yaml", "size": 1.5, "secret": false}], "services": [], "rollouts": []}
+       "items": [{"name": "a.yaml", "size": 1.5, "secret": false}], "services": [], "rollouts": [],
+       "id": "1", "secret": "1", "token": 1}
       """;
 
   private CommandTraining() {}

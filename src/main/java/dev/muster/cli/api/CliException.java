@@ -64,7 +64,10 @@ public final class CliException extends RuntimeException {
       return new CliException(TlsDiagnosis.explain(URI.create(silent.group(1)), network));
     }
     ObjectNode problem =
-        ApiClient.JSON.createObjectNode().put("code", failure.code()).put("detail", failure.detail());
+        ApiClient.JSON
+            .createObjectNode()
+            .put("code", failure.code())
+            .put("detail", failure.detail());
     if (failure.status() != 0) {
       problem.put("status", failure.status());
     } else if (failure.code().equals(MusterException.INVALID_TOKEN)) {

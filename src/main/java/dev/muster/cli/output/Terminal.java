@@ -53,7 +53,9 @@ public final class Terminal {
     this.showsOutput = attached.output;
   }
 
-  /** Returns a wrapper's terminal: it leaves standard output to the program, and marks its lines. */
+  /**
+   * Returns a wrapper's terminal: it leaves standard output to the program, and marks its lines.
+   */
   public Terminal besideProgram() {
     return new Terminal(err, err, new Attached(showsOutput, isAttended()), "muster: ");
   }

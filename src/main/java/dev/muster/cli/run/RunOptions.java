@@ -120,7 +120,8 @@ final class RunOptions {
   @Option(
       names = "--cache-dir",
       paramLabel = "DIR",
-      description = "Keeps the last values that ran. Default: muster/run in XDG_CACHE_HOME or ~/.cache.")
+      description =
+          "Keeps the last values that ran. Default: muster/run in XDG_CACHE_HOME or ~/.cache.")
   Path cacheDirectory = CacheHome.directory("run");
 
   @Option(

@@ -38,9 +38,7 @@ record RunValues(
   /** Returns the items with another revision than in an earlier version. */
   List<String> itemsChangedSince(RunValues earlier) {
     Map<String, Long> before =
-        response.cluster().equals(earlier.response.cluster())
-            ? earlier.revisions
-            : Map.of();
+        response.cluster().equals(earlier.response.cluster()) ? earlier.revisions : Map.of();
     return revisions.entrySet().stream()
         .filter(item -> !item.getValue().equals(before.get(item.getKey())))
         .map(Map.Entry::getKey)

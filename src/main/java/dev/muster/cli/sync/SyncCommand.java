@@ -137,7 +137,8 @@ public final class SyncCommand implements Callable<Integer> {
             mode != null,
             terminal::note);
     var reload = new ReloadCommand(new UserCommand(command, timeout), files, terminal);
-    var installer = new FileInstaller(files, fileCheck, command.isEmpty() ? null : reload, terminal);
+    var installer =
+        new FileInstaller(files, fileCheck, command.isEmpty() ? null : reload, terminal);
     if (templates.isEmpty() && app == null) {
       reader.labels.add(SyncedFolder.label(folder()));
     }
@@ -226,7 +227,8 @@ public final class SyncCommand implements Callable<Integer> {
   }
 
   private AppValues appValues(Agent agent, String name) {
-    return new AppValues(agent, name, reader, List.of(), keepsReferences ? null : this::environment);
+    return new AppValues(
+        agent, name, reader, List.of(), keepsReferences ? null : this::environment);
   }
 
   /** Looks up a referenced key, and warns once if it looks like a variable that is not set. */

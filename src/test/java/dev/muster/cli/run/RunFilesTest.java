@@ -9,7 +9,9 @@ import dev.muster.cli.CliFixture;
 import dev.muster.cli.RunProxy;
 import dev.muster.cli.api.ApiClient;
 import dev.muster.cluster.Await;
+import dev.muster.protocol.rest.DnsAndChecks;
 import io.quarkus.test.junit.QuarkusTest;
+import io.quarkus.test.junit.TestProfile;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.net.URI;
@@ -21,12 +23,14 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Tests the files that {@code muster run} keeps for its program. */
+/**
+ * Tests the files that {@code muster run} keeps for its program. The profile only moves these slow
+ * tests to the extended tier.
+ */
 @QuarkusTest
-@Tag("extended")
+@TestProfile(DnsAndChecks.class)
 class RunFilesTest extends CliFixture {
   /** Copies its files at the start and on SIGHUP. */
   private static final String PROGRAM =
@@ -67,7 +71,10 @@ class RunFilesTest extends CliFixture {
   private void register(String id, int weight) {
     given()
         .contentType("application/json")
-        .body("{\"address\": \"10.0.0.1\", \"port\": 80, \"ttlSeconds\": 600, \"weight\": " + weight + "}")
+        .body(
+            "{\"address\": \"10.0.0.1\", \"port\": 80, \"ttlSeconds\": 600, \"weight\": "
+                + weight
+                + "}")
         .put(api("/services/pay/instances/" + id))
         .then()
         .statusCode(201);
@@ -89,7 +96,8 @@ class RunFilesTest extends CliFixture {
     file("running", "");
     String[] command = arguments(options);
     wrapper =
-        CompletableFuture.supplyAsync(() -> run(out, log, command), task -> new Thread(task).start());
+        CompletableFuture.supplyAsync(
+            () -> run(out, log, command), task -> new Thread(task).start());
     await(true, () -> read("up").endsWith("\n"));
   }
 
@@ -104,7 +112,11 @@ class RunFilesTest extends CliFixture {
   }
 
   private List<String> ids(String name) throws IOException {
-    return ApiClient.JSON.readTree(read(name)).valueStream().map(each -> each.path("id").asText()).toList();
+    return ApiClient.JSON
+        .readTree(read(name))
+        .valueStream()
+        .map(each -> each.path("id").asText())
+        .toList();
   }
 
   private String check() throws IOException {
