@@ -8,6 +8,7 @@ import dev.muster.cli.api.CliException;
 import dev.muster.cli.api.ConnectionOptions;
 import dev.muster.cli.output.Terminal;
 import dev.muster.cli.reader.EffectiveResponse;
+import dev.muster.client.internal.cache.CacheHome;
 import dev.muster.client.internal.cache.CacheKey;
 import dev.muster.client.internal.cache.KeyHandover;
 import dev.muster.file.Platform;
@@ -23,6 +24,7 @@ import java.util.Base64;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.stream.Stream;
@@ -65,9 +67,13 @@ final class RunCache {
                     options.reader.labels)
                 .toString()
             + String.join(",", options.envFiles);
-    directory = options.cacheDirectory;
-    file =
-        directory.resolve(UUID.nameUUIDFromBytes(name.getBytes(StandardCharsets.UTF_8)) + ".json");
+    String fileName = UUID.nameUUIDFromBytes(name.getBytes(StandardCharsets.UTF_8)) + ".json";
+    // All programs share the directory, so only this program's own file can keep it in use.
+    directory =
+        options.cacheDirectory == null
+            ? Objects.requireNonNull(CacheHome.resolve("run/" + fileName).getParent())
+            : options.cacheDirectory;
+    file = directory.resolve(fileName);
     Path tokenFile = keyFile == null ? connection.tokenFile : null;
     handover =
         tokenFile == null ? null : new KeyHandover(directory, name + tokenFile.toAbsolutePath());
@@ -203,7 +209,10 @@ final class RunCache {
   private @Nullable CacheKey currentKey() throws IOException {
     try {
       Optional<String> credential = keyFile == null ? connection.token() : readKey(keyFile);
-      return credential.filter(text -> !text.isEmpty()).map(text -> new CacheKey(PURPOSE, text)).orElse(key);
+      return credential
+          .filter(text -> !text.isEmpty())
+          .map(text -> new CacheKey(PURPOSE, text))
+          .orElse(key);
     } catch (IOException e) {
       if (key == null) {
         throw e;
@@ -239,7 +248,8 @@ final class RunCache {
     try {
       return key == null
           ? Optional.empty()
-          : Optional.ofNullable(key.open(Base64.getDecoder().decode(saved.path(ENCRYPTED).asText())));
+          : Optional.ofNullable(
+              key.open(Base64.getDecoder().decode(saved.path(ENCRYPTED).asText())));
     } catch (IllegalArgumentException damaged) {
       return Optional.empty();
     }

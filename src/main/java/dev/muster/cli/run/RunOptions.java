@@ -4,7 +4,6 @@ import dev.muster.cli.api.CliException;
 import dev.muster.cli.process.ChildProcess;
 import dev.muster.cli.reader.ReaderOptions;
 import dev.muster.cli.sync.ProgramFileOptions;
-import dev.muster.client.internal.cache.CacheHome;
 import dev.muster.discovery.DiscoveryLimits;
 import dev.muster.discovery.instance.Instance;
 import dev.muster.error.MusterException;
@@ -122,7 +121,7 @@ final class RunOptions {
       paramLabel = "DIR",
       description =
           "Keeps the last values that ran. Default: muster/run in XDG_CACHE_HOME or ~/.cache.")
-  Path cacheDirectory = CacheHome.directory("run");
+  @Nullable Path cacheDirectory;
 
   @Option(
       names = "--cache-key-file",

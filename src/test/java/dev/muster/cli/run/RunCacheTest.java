@@ -65,7 +65,7 @@ class RunCacheTest {
   }
 
   private List<Path> files() throws IOException {
-    try (Stream<Path> files = Files.list(options.cacheDirectory)) {
+    try (Stream<Path> files = Files.list(directory.resolve("cache"))) {
       return files.filter(file -> file.getFileName().toString().contains(".json")).toList();
     }
   }
@@ -113,7 +113,8 @@ class RunCacheTest {
   /** Release 0.10.0 wrote the file, with the token "first" and the default server. */
   @Test
   void opensAReleasedCache() throws IOException {
-    ReleasedData.copy(ReleasedData.FIXTURES.resolve("7ea97670/run-cache"), options.cacheDirectory);
+    ReleasedData.copy(
+        ReleasedData.FIXTURES.resolve("7ea97670/run-cache"), directory.resolve("cache"));
     assertFalse(hasPassword());
     assertEquals(response(true), open().read().orElseThrow());
   }

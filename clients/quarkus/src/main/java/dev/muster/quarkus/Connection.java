@@ -210,7 +210,7 @@ public record Connection(
   /** Returns a separate directory per cluster, because their revisions are not comparable. */
   private static Path cacheDirectory(List<URI> servers) {
     String cluster = servers.stream().map(URI::toString).sorted().reduce("", (a, b) -> a + "," + b);
-    return CacheHome.directory(
+    return CacheHome.resolve(
         UUID.nameUUIDFromBytes(cluster.getBytes(StandardCharsets.UTF_8)).toString());
   }
 

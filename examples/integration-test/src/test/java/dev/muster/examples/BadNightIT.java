@@ -354,7 +354,7 @@ class BadNightIT {
   private void eventually(ThrowingRunnable assertion) {
     await("logs in " + directory)
         .pollInterval(Duration.ofMillis(500))
-        .atMost(Duration.ofSeconds(Long.getLong("patience", 180)))
+        .atMost(Duration.ofMinutes(3))
         .ignoreExceptionsInstanceOf(IOException.class)
         .untilAsserted(assertion);
   }

@@ -128,6 +128,6 @@ final class Clients {
       return settings.cacheDirectory();
     }
     byte[] cluster = new TreeSet<>(settings.url()).toString().getBytes(StandardCharsets.UTF_8);
-    return CacheHome.directory(UUID.nameUUIDFromBytes(cluster).toString());
+    return CacheHome.resolve(UUID.nameUUIDFromBytes(cluster).toString());
   }
 }

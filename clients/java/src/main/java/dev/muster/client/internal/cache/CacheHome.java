@@ -5,7 +5,7 @@ import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
 
-/** Chooses the directory of a cache for which the user has set none. */
+/** Chooses the place of a cache, which is a directory or a file, if the user has set none. */
 public final class CacheHome {
   private CacheHome() {}
 
@@ -14,17 +14,17 @@ public final class CacheHome {
    * else in {@code .cache} of the account's home. If that does not exist yet, an existing cache in
    * the account's home stays in use, so that setting a variable loses no cache.
    */
-  public static Path directory(String name) {
-    return directory(name, System.getenv(), System.getProperty("user.home"));
+  public static Path resolve(String name) {
+    return resolve(name, System.getenv(), System.getProperty("user.home"));
   }
 
-  static Path directory(String name, Map<String, String> environment, String accountHome) {
+  static Path resolve(String name, Map<String, String> environment, String accountHome) {
     // Java gives "?" as the home of a user ID without an account.
     Path inAccount = Path.of(accountHome.equals("?") ? "/" : accountHome, ".cache", "muster", name);
     return absolutePath(environment, "XDG_CACHE_HOME")
         .or(() -> absolutePath(environment, "HOME").map(home -> home.resolve(".cache")))
         .map(caches -> caches.resolve("muster").resolve(name))
-        .filter(preferred -> Files.isDirectory(preferred) || !Files.isDirectory(inAccount))
+        .filter(preferred -> Files.exists(preferred) || !Files.exists(inAccount))
         .orElse(inAccount);
   }
 

@@ -14,7 +14,7 @@ class CacheHomeTest {
 
   private Path directory(Object xdgCacheHome, Object home) {
     var environment = Map.of("XDG_CACHE_HOME", xdgCacheHome.toString(), "HOME", home.toString());
-    return CacheHome.directory("run", environment, root.resolve("account").toString());
+    return CacheHome.resolve("run", environment, root.resolve("account").toString());
   }
 
   @Test
@@ -23,7 +23,7 @@ class CacheHomeTest {
     assertEquals(root.resolve("xdg/muster/run"), directory(root.resolve("xdg"), home));
     assertEquals(root.resolve("home/.cache/muster/run"), directory("relative", home));
     assertEquals(root.resolve("account/.cache/muster/run"), directory("", ""));
-    assertEquals(Path.of("/.cache/muster/run"), CacheHome.directory("run", Map.of(), "?"));
+    assertEquals(Path.of("/.cache/muster/run"), CacheHome.resolve("run", Map.of(), "?"));
   }
 
   @Test
