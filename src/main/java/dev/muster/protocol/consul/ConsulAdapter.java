@@ -17,6 +17,7 @@ public class ConsulAdapter extends HttpAdapter {
   private static final String DEFAULT_NAMESPACE = "default";
 
   private final String datacenter;
+  private final RefusedRegistrationLog refusals = new RefusedRegistrationLog();
 
   ConsulAdapter(ConsulConfig config, Support support, @All List<ConsulRoutes> groups) {
     super("consul", "/v1/", config, support);
@@ -61,6 +62,10 @@ public class ConsulAdapter extends HttpAdapter {
   /** Uses the statuses and phrases by which Consul's clients classify errors. */
   @Override
   protected HttpResult encode(RoutingContext context, MusterException error) {
+    var request = context.request();
+    var peer = request.remoteAddress();
+    String address = peer == null ? "" : String.valueOf(peer.hostAddress());
+    refusals.report(String.valueOf(request.path()), address, error);
     return switch (error.code()) {
       case INVALID_TOKEN -> text(403, "ACL not found: " + error.detail());
       case TOKEN_NEEDED, NOT_ALLOWED -> text(403, "Permission denied: " + error.detail());
