@@ -155,7 +155,7 @@ final class RunCache {
     try {
       next.leave(current);
     } catch (IOException e) {
-      terminal.note("muster: Cannot keep the cache's key: " + CliException.of(e).getMessage());
+      terminal.note("Cannot keep the cache's key: " + CliException.of(e).getMessage());
     }
   }
 
@@ -203,7 +203,10 @@ final class RunCache {
   private @Nullable CacheKey currentKey() throws IOException {
     try {
       Optional<String> credential = keyFile == null ? connection.token() : readKey(keyFile);
-      return credential.filter(text -> !text.isEmpty()).map(text -> new CacheKey(PURPOSE, text)).orElse(key);
+      return credential
+          .filter(text -> !text.isEmpty())
+          .map(text -> new CacheKey(PURPOSE, text))
+          .orElse(key);
     } catch (IOException e) {
       if (key == null) {
         throw e;
@@ -239,7 +242,8 @@ final class RunCache {
     try {
       return key == null
           ? Optional.empty()
-          : Optional.ofNullable(key.open(Base64.getDecoder().decode(saved.path(ENCRYPTED).asText())));
+          : Optional.ofNullable(
+              key.open(Base64.getDecoder().decode(saved.path(ENCRYPTED).asText())));
     } catch (IllegalArgumentException damaged) {
       return Optional.empty();
     }

@@ -122,7 +122,8 @@ final class DefaultAgent implements Agent {
             program::settledMillis,
             client.sessions,
             program);
-    RestartConsent consent = client.newConsent(server.onlyIf(program::canRestart), options, program);
+    RestartConsent consent =
+        client.newConsent(server.onlyIf(program::canRestart), options, program);
     consent.start();
     return consent::close;
   }

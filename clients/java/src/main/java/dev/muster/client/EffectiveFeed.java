@@ -35,7 +35,11 @@ final class EffectiveFeed implements Feed<Effective> {
     if (version.config().layers().isEmpty()
         && (before == null || !requests.isFromThisCluster(before.json()))) {
       throw FeedRequests.lacksItems(
-          "No item configures '" + app + "' in namespace '" + requests.context().namespace() + "'.");
+          "No item configures '"
+              + app
+              + "' in namespace '"
+              + requests.context().namespace()
+              + "'.");
     }
     etag = response.headers().firstValue("ETag").orElse("\"0\"");
     last = new Effective(version.raw(), version.isMarked());

@@ -70,8 +70,8 @@ final class ItemsFeed implements Feed<SortedMap<String, ResourceSnapshot>> {
         item.cluster().equals(cluster) ? item : ResourceSnapshot.absent(cluster, 0));
     var json = new StringJoiner(",", "{\"content\":" + withContent + ",\"items\":[", "]}");
     String head = "{\"namespace\":" + Json.quote(namespace) + ",\"name\":";
-    items.forEach(
-        (name, item) -> json.add(head + Json.quote(name) + ",\"revision\":" + item.modified() + "}"));
+    items.forEach((name, item) ->
+        json.add(head + Json.quote(name) + ",\"revision\":" + item.modified() + "}"));
     return Call.batchPoll(Texts.utf8(json.toString()), 0).inCluster(cluster);
   }
 }

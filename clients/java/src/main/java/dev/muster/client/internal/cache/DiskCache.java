@@ -82,7 +82,9 @@ public final class DiskCache {
       throws IOException {
     files = new CacheFiles(directory);
     handover =
-        credentialFile == null ? null : new KeyHandover(directory, credentialFile.toAbsolutePath().toString());
+        credentialFile == null
+            ? null
+            : new KeyHandover(directory, credentialFile.toAbsolutePath().toString());
     keys =
         credential == null
             ? null
