@@ -16,6 +16,8 @@
   <description>Configuration and service-discovery center on a Raft-replicated tree</description>
 
   <properties>
+    <!-- The client's own build checks its sources, by the rules for Java 17. -->
+    <lint.borrowed>.*/clients/java/src/main/.*</lint.borrowed>
     <!-- Builds the dashboard with the machine's Node.js and serves it; -Dquarkus.quinoa=false leaves it out. -->
     <quinoa.version>2.8.3</quinoa.version>
     <jgroups-raft.version>1.1.6.Final</jgroups-raft.version>

@@ -47,7 +47,8 @@
     <lint.javac>-Xlint:all,-processing,-classfile</lint.javac>
     <!-- A regular expression for the paths that Error Prone skips. .ci/lint sets it to the unchanged files. -->
     <lint.skipped>none</lint.skipped>
-    <lint.error-prone>-Xplugin:ErrorProne -XepExcludedPaths:${lint.skipped} -Xep:NullAway:ERROR -XepOpt:NullAway:AnnotatedPackages=dev.muster -XepOpt:NullAway:CheckOptionalEmptiness=true</lint.error-prone>
+    <lint.borrowed>none</lint.borrowed>
+    <lint.error-prone>-Xplugin:ErrorProne -XepExcludedPaths:${lint.borrowed}|${lint.skipped} -Xep:NullAway:ERROR -XepOpt:NullAway:AnnotatedPackages=dev.muster -XepOpt:NullAway:CheckOptionalEmptiness=true</lint.error-prone>
     <!-- ReferenceEquality is off because the code detects changes by comparing references to immutable values. -->
     <lint.main>${lint.error-prone} -Xep:ReferenceEquality:OFF</lint.main>
     <!-- UnnamedVariable is off because some test sources are also compiled for Java 17. -->

@@ -27,13 +27,17 @@ public final class CommandTraining {
           "config list",
           "config put a.yaml token",
           "services",
-          "lock a true");
+          "lock a true",
+          "run --app=a --cache-dir=run true",
+          "sync files --app=a --once");
 
   private static final String RESPONSE =
       """
       {"name": "a.yaml", "revision": 1, "code": "unknown-item", "detail": "", "next": null,
        "items": [{"name": "a.yaml", "size": 1.5, "secret": false}], "services": [], "rollouts": [],
-       "id": "1", "secret": "1", "token": 1}
+       "id": "1", "secret": "1", "token": 1,
+       "layers": [{"item": "a.yaml", "revision": 1}], "ignored": [],
+       "properties": [{"key": "a", "value": "1", "kind": "string", "item": "a.yaml"}]}
       """;
 
   private CommandTraining() {}

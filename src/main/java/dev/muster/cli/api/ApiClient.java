@@ -5,7 +5,6 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import dev.muster.certificate.Certificates;
 import dev.muster.client.internal.transport.TlsFiles;
-import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.ConnectException;
@@ -106,7 +105,7 @@ public final class ApiClient implements LazyMapper {
   /** Parses JSON that the Java client has received. */
   public static JsonNode json(byte[] content) {
     try {
-      return JsonTrees.read(new ByteArrayInputStream(content));
+      return JsonTrees.read(content);
     } catch (IOException e) {
       throw new CliException("The response is not valid JSON.");
     }

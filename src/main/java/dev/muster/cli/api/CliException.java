@@ -22,11 +22,11 @@ public final class CliException extends RuntimeException {
   private final transient JsonNode problem;
 
   public CliException(String detail) {
-    this(ApiClient.JSON.createObjectNode().put("detail", detail));
+    this(JsonTrees.newObject().put("detail", detail));
   }
 
   public CliException(String detail, int status) {
-    this(ApiClient.JSON.createObjectNode().put("status", status).put("detail", detail));
+    this(JsonTrees.newObject().put("status", status).put("detail", detail));
   }
 
   /** Wraps the problem details that a server returned. */
@@ -64,8 +64,7 @@ public final class CliException extends RuntimeException {
       return new CliException(TlsDiagnosis.explain(URI.create(silent.group(1)), network));
     }
     ObjectNode problem =
-        ApiClient.JSON
-            .createObjectNode()
+        JsonTrees.newObject()
             .put("code", failure.code())
             .put("detail", failure.detail());
     if (failure.status() != 0) {

@@ -3,9 +3,9 @@ package dev.muster.cli.run;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
-import dev.muster.cli.api.ApiClient;
 import dev.muster.cli.api.CliException;
 import dev.muster.cli.api.ConnectionOptions;
+import dev.muster.cli.api.JsonTrees;
 import dev.muster.cli.output.Terminal;
 import dev.muster.cli.reader.EffectiveResponse;
 import dev.muster.client.internal.cache.CacheKey;
@@ -22,7 +22,6 @@ import java.util.Arrays;
 import java.util.Base64;
 import java.util.Collections;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.stream.Stream;
@@ -80,7 +79,7 @@ final class RunCache {
   synchronized Optional<EffectiveResponse> read() throws IOException {
     key = currentKey();
     try {
-      JsonNode saved = ApiClient.JSON.readTree(Files.readAllBytes(file));
+      JsonNode saved = JsonTrees.read(Files.readAllBytes(file));
       if (handover != null && saved.has(ENCRYPTED) && open(saved, key).isEmpty()) {
         // The token may have rotated since the last run. If so, protect() follows it.
         key = Optional.ofNullable(handover.receive()).orElse(key);
@@ -104,7 +103,7 @@ final class RunCache {
   }
 
   private JsonNode decrypt(JsonNode saved) throws IOException {
-    return ApiClient.JSON.readTree(
+    return JsonTrees.read(
         open(saved, key)
             .orElseThrow(() ->
                 new IOException(
@@ -116,8 +115,7 @@ final class RunCache {
   synchronized void write(EffectiveResponse response) throws IOException {
     protect(response);
     byte[] plain =
-        ApiClient.JSON.writeValueAsBytes(
-            Map.of("cluster", response.cluster(), "body", response.body()));
+        JsonTrees.write(JsonTrees.newObject().put("cluster", response.cluster()).set("body", response.body()));
     Platform.createPrivateDirectory(directory);
     store(file, plain, hasSecret ? key : null);
   }
@@ -175,7 +173,7 @@ final class RunCache {
       if (saved != null
           && !saved.has(ENCRYPTED)
           && (each.equals(file) || sharesSecrets(response(saved), latest))) {
-        store(each, ApiClient.JSON.writeValueAsBytes(saved), current);
+        store(each, JsonTrees.write(saved), current);
         deleteTemporaries(each, all);
       }
     }
@@ -232,7 +230,7 @@ final class RunCache {
 
   private static JsonNode readOrMissing(Path file) throws IOException {
     try {
-      return ApiClient.JSON.readTree(Files.readAllBytes(file));
+      return JsonTrees.read(Files.readAllBytes(file));
     } catch (NoSuchFileException | JsonProcessingException unusable) {
       return MissingNode.getInstance();
     }
@@ -254,7 +252,7 @@ final class RunCache {
       staged.write(
           key == null
               ? plain
-              : ApiClient.JSON.writeValueAsBytes(Map.of(ENCRYPTED, key.seal(plain))));
+              : JsonTrees.write(JsonTrees.newObject().put(ENCRYPTED, Base64.getEncoder().encodeToString(key.seal(plain)))));
       staged.replace();
     }
   }

@@ -1,6 +1,6 @@
 package dev.muster.cli.sync;
 
-import dev.muster.cli.api.ApiClient;
+import dev.muster.cli.api.JsonTrees;
 import dev.muster.cli.output.Terminal;
 import dev.muster.cli.sync.SyncSource.Snapshot;
 import java.io.IOException;
@@ -111,8 +111,10 @@ final class FileInstaller {
     if (!deleted.isEmpty()) {
       parts.add("Deleted " + String.join(", ", deleted));
     }
-    terminal.result(
-        ApiClient.JSON.valueToTree(Map.of("changed", changed, "deleted", deleted)),
+    var result = JsonTrees.newObject();
+    changed.forEach(result.putArray("changed")::add);
+    deleted.forEach(result.putArray("deleted")::add);
+    terminal.result(result,
         String.join(". ", parts));
   }
 

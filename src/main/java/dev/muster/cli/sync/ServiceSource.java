@@ -1,8 +1,9 @@
 package dev.muster.cli.sync;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.muster.cli.api.ApiClient;
+import dev.muster.cli.api.JsonTrees;
 import dev.muster.cli.sync.InstanceLists.Query;
 import dev.muster.client.internal.agent.Agent;
 import java.io.IOException;
@@ -77,7 +78,7 @@ final class ServiceSource implements SyncSource {
         return existing;
       }
     }
-    return ApiClient.JSON.writeValueAsBytes(instances);
+    return JsonTrees.write(JsonNodeFactory.instance.arrayNode().addAll(instances));
   }
 
   /** Adds the address and the port as a URL has them. */

@@ -3,8 +3,8 @@ package dev.muster.cli.sync;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.muster.cli.api.ApiClient;
 import dev.muster.cli.api.CliException;
+import dev.muster.cli.api.JsonTrees;
 import dev.muster.file.Platform;
 import dev.muster.file.StagedFile;
 import java.io.IOException;
@@ -45,9 +45,9 @@ final class SyncDirectory {
     static Manifest read(Path file) throws IOException {
       JsonNode json;
       try {
-        json = ApiClient.JSON.readTree(Files.readAllBytes(file));
+        json = JsonTrees.read(Files.readAllBytes(file));
       } catch (NoSuchFileException absent) {
-        json = ApiClient.JSON.createObjectNode();
+        json = JsonTrees.newObject();
       }
       return new Manifest(
           Set.copyOf(json.path("files").valueStream().map(JsonNode::asText).toList()),
@@ -326,10 +326,9 @@ final class SyncDirectory {
   }
 
   private void writeManifest(boolean pending) throws IOException {
-    byte[] manifest =
-        ApiClient.JSON.writeValueAsBytes(
-            Map.of("files", managed, "reloadPending", pending, "salt", salt));
-    put(root.resolve(manifestName), manifestName, manifest, overridesMode);
+    var manifest = JsonTrees.newObject().put("reloadPending", pending).put("salt", salt);
+    managed.forEach(manifest.putArray("files")::add);
+    put(root.resolve(manifestName), manifestName, JsonTrees.write(manifest), overridesMode);
     reloadPending = pending;
   }
 
