@@ -64,9 +64,7 @@ public final class CliException extends RuntimeException {
       return new CliException(TlsDiagnosis.explain(URI.create(silent.group(1)), network));
     }
     ObjectNode problem =
-        JsonTrees.newObject()
-            .put("code", failure.code())
-            .put("detail", failure.detail());
+        JsonTrees.newObject().put("code", failure.code()).put("detail", failure.detail());
     if (failure.status() != 0) {
       problem.put("status", failure.status());
     } else if (failure.code().equals(MusterException.INVALID_TOKEN)) {

@@ -115,7 +115,8 @@ final class RunCache {
   synchronized void write(EffectiveResponse response) throws IOException {
     protect(response);
     byte[] plain =
-        JsonTrees.write(JsonTrees.newObject().put("cluster", response.cluster()).set("body", response.body()));
+        JsonTrees.write(
+            JsonTrees.newObject().put("cluster", response.cluster()).set("body", response.body()));
     Platform.createPrivateDirectory(directory);
     store(file, plain, hasSecret ? key : null);
   }
@@ -252,7 +253,9 @@ final class RunCache {
       staged.write(
           key == null
               ? plain
-              : JsonTrees.write(JsonTrees.newObject().put(ENCRYPTED, Base64.getEncoder().encodeToString(key.seal(plain)))));
+              : JsonTrees.write(
+                  JsonTrees.newObject()
+                      .put(ENCRYPTED, Base64.getEncoder().encodeToString(key.seal(plain)))));
       staged.replace();
     }
   }

@@ -114,8 +114,7 @@ final class FileInstaller {
     var result = JsonTrees.newObject();
     changed.forEach(result.putArray("changed")::add);
     deleted.forEach(result.putArray("deleted")::add);
-    terminal.result(result,
-        String.join(". ", parts));
+    terminal.result(result, String.join(". ", parts));
   }
 
   private static boolean differ(Map<String, byte[]> files, Map<String, byte[]> others) {
