@@ -16,6 +16,8 @@
   <description>Configuration and service-discovery center on a Raft-replicated tree</description>
 
   <properties>
+    <!-- The client's own build checks its sources, by the rules for Java 17. -->
+    <lint.borrowed>.*/clients/java/src/main/.*</lint.borrowed>
     <!-- Builds the dashboard with the machine's Node.js and serves it; -Dquarkus.quinoa=false leaves it out. -->
     <quinoa.version>2.8.3</quinoa.version>
     <jgroups-raft.version>1.1.6.Final</jgroups-raft.version>
@@ -476,21 +478,16 @@
         <artifactId>maven-compiler-plugin</artifactId>
         <configuration>
           <proc>none</proc>
-          <testExcludes>
-            <exclude>dev/muster/client/*.java</exclude>
-            <exclude>dev/muster/client/internal/cache/**</exclude>
-            <exclude>dev/muster/client/internal/framework/**</exclude>
-          </testExcludes>
         </configuration>
       </plugin>
       <plugin>
-        <!-- The benchmarks' simulated clients reconnect with the Java client's own transport package. -->
+        <!-- The commands run, sync and lock are built on the Java client. -->
         <groupId>org.codehaus.mojo</groupId>
         <artifactId>build-helper-maven-plugin</artifactId>
         <executions>
           <execution>
             <goals>
-              <goal>add-test-source</goal>
+              <goal>add-source</goal>
             </goals>
             <configuration>
               <sources>

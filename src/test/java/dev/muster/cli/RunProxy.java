@@ -53,6 +53,7 @@ public final class RunProxy implements AutoCloseable {
           } else if (exchange.getRequestURI().getPath().endsWith("/consent")) {
             JsonNode consent = ApiClient.JSON.readTree(exchange.getRequestBody());
             consents.add(consent);
+            exchange.getResponseHeaders().add("Muster-Revision", "0");
             respond(exchange, 200, "{\"restart\":" + permits.test(consent) + "}");
           } else {
             relay(exchange, node.resolve(exchange.getRequestURI()));

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.muster.cli.api.ApiClient;
 import dev.muster.cli.api.CliException;
+import dev.muster.client.internal.agent.Agent;
 import dev.muster.format.Property;
 import dev.muster.format.Property.ValueKind;
 import java.io.InputStream;
@@ -16,10 +17,11 @@ import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** An application's effective configuration, as a server has sent it. */
-public record EffectiveResponse(JsonNode body, String etag, String cluster, boolean isCanary) {
+public record EffectiveResponse(JsonNode body, String cluster, boolean isCanary) {
   /** Reads a response. Fails if the server has withheld a secret. */
   public static EffectiveResponse of(HttpResponse<InputStream> response) {
     JsonNode configuration = ApiClient.json(response);
@@ -35,16 +37,31 @@ public record EffectiveResponse(JsonNode body, String etag, String cluster, bool
 
     return new EffectiveResponse(
         configuration,
-        ApiClient.etag(response),
         response.headers().firstValue("Muster-Cluster").orElse(""),
         response.headers().firstValue("Muster-Rollout").isPresent());
   }
 
+  public static EffectiveResponse of(Agent.Effective version) {
+    return new EffectiveResponse(
+        ApiClient.json(version.json().content()), version.json().cluster(), version.isCanary());
+  }
+
   /** Returns the revision of each item, from the lowest precedence to the highest. */
   public Map<String, Long> revisions() {
+    return revisions(layer -> true);
+  }
+
+  /** Like {@link #revisions()}, without the env files. */
+  public Map<String, Long> layerRevisions() {
+    return revisions(layer -> !layer.has("envText"));
+  }
+
+  private Map<String, Long> revisions(Predicate<JsonNode> filter) {
     Map<String, Long> revisions = new LinkedHashMap<>();
     for (JsonNode layer : body.path("layers")) {
-      revisions.put(layer.path("item").asText(), layer.path("revision").asLong());
+      if (filter.test(layer)) {
+        revisions.put(layer.path("item").asText(), layer.path("revision").asLong());
+      }
     }
     return revisions;
   }

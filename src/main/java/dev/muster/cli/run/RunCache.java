@@ -3,11 +3,14 @@ package dev.muster.cli.run;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
-import dev.muster.cli.api.ApiClient;
 import dev.muster.cli.api.CliException;
 import dev.muster.cli.api.ConnectionOptions;
+import dev.muster.cli.api.JsonTrees;
 import dev.muster.cli.output.Terminal;
 import dev.muster.cli.reader.EffectiveResponse;
+import dev.muster.client.internal.cache.CacheHome;
+import dev.muster.client.internal.cache.CacheKey;
+import dev.muster.client.internal.cache.KeyHandover;
 import dev.muster.file.Platform;
 import dev.muster.file.StagedFile;
 import java.io.IOException;
@@ -20,7 +23,7 @@ import java.util.Arrays;
 import java.util.Base64;
 import java.util.Collections;
 import java.util.List;
-import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.stream.Stream;
@@ -32,6 +35,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class RunCache {
   private static final String ENCRYPTED = "encrypted";
+  private static final String PURPOSE = "muster-run-cache aes-gcm 1";
   private static final int KEY_BYTES_MIN = 16;
   private static final int KEY_BYTES_MAX = 1 << 20;
 
@@ -41,8 +45,11 @@ final class RunCache {
   private final Path directory;
   private final Path file;
 
+  /** Null unless the key comes from {@code --token-file}. */
+  private final @Nullable KeyHandover handover;
+
   /** The key of the credential as it was last read, or null without one. */
-  private @Nullable RunCacheKey key;
+  private @Nullable CacheKey key;
 
   private boolean hasSecret;
 
@@ -59,9 +66,16 @@ final class RunCache {
                     options.reader.labels)
                 .toString()
             + String.join(",", options.envFiles);
-    directory = options.cacheDirectory;
-    file =
-        directory.resolve(UUID.nameUUIDFromBytes(name.getBytes(StandardCharsets.UTF_8)) + ".json");
+    String fileName = UUID.nameUUIDFromBytes(name.getBytes(StandardCharsets.UTF_8)) + ".json";
+    // All programs share the directory, so only this program's own file can keep it in use.
+    directory =
+        options.cacheDirectory == null
+            ? Objects.requireNonNull(CacheHome.resolve("run/" + fileName).getParent())
+            : options.cacheDirectory;
+    file = directory.resolve(fileName);
+    Path tokenFile = keyFile == null ? connection.tokenFile : null;
+    handover =
+        tokenFile == null ? null : new KeyHandover(directory, name + tokenFile.toAbsolutePath());
   }
 
   /**
@@ -71,7 +85,11 @@ final class RunCache {
   synchronized Optional<EffectiveResponse> read() throws IOException {
     key = currentKey();
     try {
-      JsonNode saved = ApiClient.JSON.readTree(Files.readAllBytes(file));
+      JsonNode saved = JsonTrees.read(Files.readAllBytes(file));
+      if (handover != null && saved.has(ENCRYPTED) && open(saved, key).isEmpty()) {
+        // The token may have rotated since the last run. If so, protect() follows it.
+        key = Optional.ofNullable(handover.receive()).orElse(key);
+      }
       var response = response(saved.has(ENCRYPTED) ? decrypt(saved) : saved);
       if (response.revisions().isEmpty()) {
         throw new IOException("it is damaged");
@@ -79,19 +97,19 @@ final class RunCache {
       try {
         protect(response);
       } catch (IOException e) {
-        terminal.note("muster: Cannot encrypt the cache: " + CliException.of(e).getMessage());
+        terminal.note("Cannot encrypt the cache: " + CliException.of(e).getMessage());
       }
       return Optional.of(response);
     } catch (IOException e) {
       if (Files.exists(file)) {
-        terminal.note("muster: Ignoring the cache " + file + ": " + e.getMessage());
+        terminal.note("Ignoring the cache " + file + ": " + e.getMessage());
       }
       return Optional.empty();
     }
   }
 
   private JsonNode decrypt(JsonNode saved) throws IOException {
-    return ApiClient.JSON.readTree(
+    return JsonTrees.read(
         open(saved, key)
             .orElseThrow(() ->
                 new IOException(
@@ -103,8 +121,8 @@ final class RunCache {
   synchronized void write(EffectiveResponse response) throws IOException {
     protect(response);
     byte[] plain =
-        ApiClient.JSON.writeValueAsBytes(
-            Map.of("cluster", response.cluster(), "body", response.body()));
+        JsonTrees.write(
+            JsonTrees.newObject().put("cluster", response.cluster()).set("body", response.body()));
     Platform.createPrivateDirectory(directory);
     store(file, plain, hasSecret ? key : null);
   }
@@ -117,7 +135,7 @@ final class RunCache {
    *     same password from before its item became a secret
    */
   synchronized void protect(EffectiveResponse latest) throws IOException {
-    RunCacheKey current = currentKey();
+    CacheKey current = currentKey();
     if (current == null) {
       return;
     }
@@ -132,13 +150,25 @@ final class RunCache {
       encryptPlainFiles(latest, current);
       hasSecret = true;
     }
+    if (hasSecret && handover != null) {
+      leaveKey(handover, current);
+    }
+  }
+
+  /** A failure must not keep the cache itself from being written. */
+  private void leaveKey(KeyHandover next, CacheKey current) {
+    try {
+      next.leave(current);
+    } catch (IOException e) {
+      terminal.note("Cannot keep the cache's key: " + CliException.of(e).getMessage());
+    }
   }
 
   /**
    * Encrypts this cache, and the application's caches for other options, such as an earlier
    * deployment's labels, if they have a secret too. Deletes what killed writers have left of them.
    */
-  private void encryptPlainFiles(EffectiveResponse latest, RunCacheKey current) throws IOException {
+  private void encryptPlainFiles(EffectiveResponse latest, CacheKey current) throws IOException {
     List<Path> all = List.of();
     if (Files.isDirectory(directory)) {
       try (Stream<Path> listed = Files.list(directory)) {
@@ -150,7 +180,7 @@ final class RunCache {
       if (saved != null
           && !saved.has(ENCRYPTED)
           && (each.equals(file) || sharesSecrets(response(saved), latest))) {
-        store(each, ApiClient.JSON.writeValueAsBytes(saved), current);
+        store(each, JsonTrees.write(saved), current);
         deleteTemporaries(each, all);
       }
     }
@@ -175,10 +205,13 @@ final class RunCache {
   }
 
   /** Returns null without a credential. While it is unreadable or empty, the last key stays. */
-  private @Nullable RunCacheKey currentKey() throws IOException {
+  private @Nullable CacheKey currentKey() throws IOException {
     try {
       Optional<String> credential = keyFile == null ? connection.token() : readKey(keyFile);
-      return credential.filter(text -> !text.isEmpty()).map(RunCacheKey::new).orElse(key);
+      return credential
+          .filter(text -> !text.isEmpty())
+          .map(text -> new CacheKey(PURPOSE, text))
+          .orElse(key);
     } catch (IOException e) {
       if (key == null) {
         throw e;
@@ -199,33 +232,36 @@ final class RunCache {
   }
 
   private static EffectiveResponse response(JsonNode saved) {
-    return new EffectiveResponse(saved.path("body"), "", saved.path("cluster").asText(), false);
+    return new EffectiveResponse(saved.path("body"), saved.path("cluster").asText(), false);
   }
 
   private static JsonNode readOrMissing(Path file) throws IOException {
     try {
-      return ApiClient.JSON.readTree(Files.readAllBytes(file));
+      return JsonTrees.read(Files.readAllBytes(file));
     } catch (NoSuchFileException | JsonProcessingException unusable) {
       return MissingNode.getInstance();
     }
   }
 
-  private static Optional<byte[]> open(JsonNode saved, @Nullable RunCacheKey key) {
+  private static Optional<byte[]> open(JsonNode saved, @Nullable CacheKey key) {
     try {
       return key == null
           ? Optional.empty()
-          : key.decrypt(Base64.getDecoder().decode(saved.path(ENCRYPTED).asText()));
+          : Optional.ofNullable(
+              key.open(Base64.getDecoder().decode(saved.path(ENCRYPTED).asText())));
     } catch (IllegalArgumentException damaged) {
       return Optional.empty();
     }
   }
 
-  private static void store(Path file, byte[] plain, @Nullable RunCacheKey key) throws IOException {
+  private static void store(Path file, byte[] plain, @Nullable CacheKey key) throws IOException {
     try (var staged = new StagedFile(file)) {
       staged.write(
           key == null
               ? plain
-              : ApiClient.JSON.writeValueAsBytes(Map.of(ENCRYPTED, key.encrypt(plain))));
+              : JsonTrees.write(
+                  JsonTrees.newObject()
+                      .put(ENCRYPTED, Base64.getEncoder().encodeToString(key.seal(plain)))));
       staged.replace();
     }
   }

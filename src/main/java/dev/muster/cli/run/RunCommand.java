@@ -1,11 +1,11 @@
 package dev.muster.cli.run;
 
-import dev.muster.cli.api.ApiClient;
-import dev.muster.cli.api.ApiRequest;
 import dev.muster.cli.api.CliException;
 import dev.muster.cli.api.ConnectionOptions;
 import dev.muster.cli.output.Terminal;
 import dev.muster.cli.reader.ApplicationTypo;
+import dev.muster.cli.sync.ProgramFiles;
+import dev.muster.client.MusterException;
 import dev.muster.concurrent.ExponentialBackoff;
 import dev.muster.config.effective.layer.LayerName;
 import java.io.IOException;
@@ -22,7 +22,7 @@ import picocli.CommandLine.Mixin;
 /** Chooses the values for each start of a program: the served ones, or else the last that ran. */
 @Command(
     name = "run",
-    description = "Run a program with its configuration in environment variables.",
+    description = "Run a program with its configuration in environment variables and files.",
     showEndOfOptionsDelimiterInUsageHelp = true)
 public final class RunCommand implements Callable<Integer> {
   private static final String PROTECTION = "encrypt the cache";
@@ -46,22 +46,23 @@ public final class RunCommand implements Callable<Integer> {
   @Override
   public Integer call() throws IOException, InterruptedException {
     options.validate();
-    ApiClient api = connection.open();
-    RunCache cache = new RunCache(connection, options, terminal);
+    Terminal log = terminal.besideProgram();
+    RunCache cache = new RunCache(connection, options, log);
     proven =
         cache
             .read()
             .map(saved -> RunVariables.of(saved, options, connection))
             .filter(values -> values.problem() == null)
             .orElse(null);
-    try (var signals = new RunSignals(options.forwardsSighup, terminal)) {
+    try (var signals = new RunSignals(options.forwardsSighup, log)) {
       OptionalInt exitCode = OptionalInt.empty();
       for (boolean isSuccessor = false; exitCode.isEmpty(); isSuccessor = true) {
-        RunClient client = new RunClient(api, connection, options, terminal);
-        if (!isSuccessor) {
-          checkPort(client, signals);
+        try (var client = new RunClient(connection, options, log)) {
+          if (!isSuccessor) {
+            checkPort(client, signals);
+          }
+          exitCode = runOnce(client, read(client, isSuccessor), cache, signals);
         }
-        exitCode = runOnce(client, read(client, isSuccessor), cache, signals);
       }
       return exitCode.getAsInt();
     }
@@ -96,14 +97,14 @@ public final class RunCommand implements Callable<Integer> {
     for (int attempt = 0; ; attempt++) {
       try {
         // A node without a quorum can still serve its last state.
-        ApiRequest request = client.effective();
-        RunValues values = client.read(attempt == 0 ? request.linearizable() : request.local());
+        RunValues values = client.read(attempt > 0);
         if (!isSuccessor) {
           ApplicationTypo.check(
-              client.api, connection, options.app, values.response().revisions().keySet());
+              client.agent, options.app, options.reader, values.response().revisions().keySet());
         }
         return values;
-      } catch (CliException e) {
+      } catch (CliException | MusterException failure) {
+        CliException e = CliException.of(failure);
         boolean isOutage = e.isTransient() || e.hasStatus(500);
         // An election must not turn a permitted restart into one on the old values.
         boolean triesAgain = isSuccessor && isOutage && attempt == 0;
@@ -122,9 +123,13 @@ public final class RunCommand implements Callable<Integer> {
   /** Runs the program, and returns its exit code unless it is to be started again. */
   private OptionalInt runOnce(
       RunClient client, @Nullable RunValues served, RunCache cache, RunSignals signals)
-      throws InterruptedException {
+      throws IOException, InterruptedException {
     RunValues values = choose(client, served);
     announce(client, values);
+    var files = new ProgramFiles(client.agent, options.files, signals::forward, client.terminal);
+    files.prepare(
+        new ProgramFiles.Application(
+            options.app, options.reader, options.envFiles, connection::referencedVariable));
     boolean hasFallback = options.restarts && proven != null && !values.hasVariablesOf(proven);
     var watch =
         new RunWatch(
@@ -134,10 +139,10 @@ public final class RunCommand implements Callable<Integer> {
     client.repeat(PROTECTION, protection);
     try {
       outcome =
-          new RunProcess(client, watch, hasFallback, ran -> remember(client, cache, ran))
+          new RunProcess(client, watch, files, hasFallback, ran -> remember(client, cache, ran))
               .run(signals);
     } finally {
-      client.close();
+      client.stopJobs();
       client.attempt(PROTECTION, protection);
     }
     RunFailure failure = outcome.failure();
@@ -187,8 +192,7 @@ public final class RunCommand implements Callable<Integer> {
   }
 
   private void reportFailure(RunClient client, RunValues values, RunFailure failure) {
-    client.attempt(
-        "report", () -> client.report(values, RunReport.ofFailure(values, proven, failure)));
+    client.report(values, RunReport.ofFailure(values, proven, failure));
   }
 
   /** A canary stays out of the cache, where it would outlast its rollout and reach other copies. */

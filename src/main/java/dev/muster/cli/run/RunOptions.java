@@ -3,6 +3,7 @@ package dev.muster.cli.run;
 import dev.muster.cli.api.CliException;
 import dev.muster.cli.process.ChildProcess;
 import dev.muster.cli.reader.ReaderOptions;
+import dev.muster.cli.sync.ProgramFileOptions;
 import dev.muster.discovery.DiscoveryLimits;
 import dev.muster.discovery.instance.Instance;
 import dev.muster.error.MusterException;
@@ -43,6 +44,8 @@ final class RunOptions {
       split = ",",
       description = "Let the configuration set a reserved variable, such as NODE_OPTIONS.")
   List<String> allowedVariables = new ArrayList<>();
+
+  @Mixin final ProgramFileOptions files = new ProgramFileOptions();
 
   @Option(
       names = "--port",
@@ -116,8 +119,9 @@ final class RunOptions {
   @Option(
       names = "--cache-dir",
       paramLabel = "DIR",
-      description = "Keeps the last values that ran. Default: ~/.cache/muster/run.")
-  Path cacheDirectory = Path.of(home(), ".cache", "muster", "run");
+      description =
+          "Keeps the last values that ran. Default: muster/run in XDG_CACHE_HOME or ~/.cache.")
+  @Nullable Path cacheDirectory;
 
   @Option(
       names = "--cache-key-file",
@@ -125,14 +129,9 @@ final class RunOptions {
       description = "At least 16 random bytes that encrypt cached secrets. Default: the token.")
   @Nullable Path cacheKeyFile;
 
-  /** Java gives "?" as the home of a user ID without an account or {@code HOME}. */
-  private static String home() {
-    String home = System.getProperty("user.home");
-    return home.equals("?") ? "/" : home;
-  }
-
   void validate() {
     reader.validEnvPrefix();
+    files.validate(restarts);
     require(
         envFiles.stream().allMatch(item -> item.matches("[^,]+")),
         "--env-file takes one item's name, without commas. Repeat the option for several.");

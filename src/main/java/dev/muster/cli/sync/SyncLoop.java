@@ -1,13 +1,21 @@
 package dev.muster.cli.sync;
 
-import dev.muster.cli.api.ApiClient;
 import dev.muster.cli.api.CliException;
-import dev.muster.cli.api.ConnectionOptions;
-import dev.muster.cli.lock.LockLease;
 import dev.muster.cli.sync.SyncSource.Snapshot;
+import dev.muster.client.Held;
+import dev.muster.client.MusterException;
+import dev.muster.client.Session;
+import dev.muster.client.internal.agent.Agent;
 import dev.muster.concurrent.ExponentialBackoff;
+import dev.muster.concurrent.Threads;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -15,17 +23,15 @@ import org.jspecify.annotations.Nullable;
 final class SyncLoop {
   private static final Duration LOCK_TTL = Duration.ofSeconds(15);
 
-  private final ApiClient api;
-  private final ConnectionOptions connection;
+  private final Agent agent;
   private final SyncSource source;
   private final FileInstaller installer;
   private final DeliveryReports reports;
   private final @Nullable String lock;
   private final Consumer<String> notes;
-  private boolean started;
 
-  /** Whether the namespace has been deleted since the last snapshot that had items. */
-  private boolean lacksNamespace;
+  /** The last snapshot that could be read, and the cluster that its revisions belong to. */
+  private Snapshot snapshot = new Snapshot(Map.of(), Map.of(), SecretMask.NONE);
 
   private String cluster = "";
 
@@ -35,15 +41,13 @@ final class SyncLoop {
    * @param lock the lock to hold while the files change, if any
    */
   SyncLoop(
-      ApiClient api,
-      ConnectionOptions connection,
+      Agent agent,
       SyncSource source,
       FileInstaller installer,
       DeliveryReports reports,
       @Nullable String lock,
       Consumer<String> notes) {
-    this.api = api;
-    this.connection = connection;
+    this.agent = agent;
     this.source = source;
     this.installer = installer;
     this.reports = reports;
@@ -51,82 +55,126 @@ final class SyncLoop {
     this.notes = notes;
   }
 
+  /** Updates the files once, and returns whether the program has accepted them. */
+  boolean update() throws IOException, InterruptedException {
+    read(false);
+    return apply();
+  }
+
   /**
-   * Follows the source for ever, or updates the files once and returns whether the program has
-   * accepted them. Only a failure before the first update is thrown. Later ones keep the files.
+   * Updates the files for a program that is about to start. Unless it can use the existing files,
+   * this waits through an outage, and throws any other failure.
    */
-  boolean run(boolean once) throws InterruptedException {
+  void prepare(boolean hasFiles) throws InterruptedException {
     for (int failures = 0; ; ) {
-      boolean hasRead = false;
       try {
-        // Without a quorum, old files are better than none. The next update replaces them.
-        Snapshot snapshot = source.read(failures > 0 && !started && installer.isUnused());
-        hasRead = true;
-        accept(snapshot);
-        boolean isApplied;
-        do {
-          try (LockLease turn = lockFor(snapshot)) {
-            for (boolean isHeld = false; turn != null && !isHeld; ) {
-              isHeld = turn.acquire(LOCK_TTL.toSeconds());
-              // The change may have been withdrawn meanwhile, and a silent process counts as ended.
-              snapshot = source.read(false);
-              accept(snapshot);
-            }
-            isApplied = apply(snapshot);
-          }
-          if (once) {
-            return isApplied;
-          }
-          started = true;
-          failures = 0;
-        } while (!source.awaitChange() && cluster.equals(api.cluster()));
-      } catch (CliException | IOException e) {
+        read(failures > 0);
+        String rejection = installer.install(snapshot);
+        installer.markStart();
+        if (!conclude(rejection)) {
+          throw new CliException("The files were rejected.", 422);
+        }
+        return;
+      } catch (CliException | MusterException | IOException e) {
         CliException failure = CliException.of(e);
-        // At the start, only an unavailable server is worth waiting for.
-        if (once || (!started && (hasRead || !failure.isTransient()))) {
+        if (hasFiles) {
+          notes.accept("Starting with the existing files. " + failure.getMessage());
+          return;
+        } else if (e instanceof IOException || !failure.isTransient()) {
           throw failure;
         }
-        lacksNamespace |= failure.lacksNamespace();
-        notes.accept("Keeping the files and retrying: " + failure.getMessage());
-        Thread.sleep(ExponentialBackoff.pauseMillis(++failures, 1_000, 16_000));
+        pause("Waiting for the files: " + failure.getMessage(), ++failures);
       }
     }
   }
 
-  /** Follows a snapshot's cluster. Fails if the snapshot must not replace the files. */
-  private void accept(Snapshot snapshot) {
-    boolean isNewCluster = !cluster.equals(api.cluster());
-    if (!started || isNewCluster || lacksNamespace) {
-      // A cluster or a namespace that is still being set up must not empty the directory.
-      source.requireItems(snapshot);
-      lacksNamespace = false;
+  /**
+   * Follows the source for ever. A failure keeps the files. It is thrown only if it suggests a
+   * mistake in the command: at the first attempt, or while there are no files to keep.
+   *
+   * @param isPrepared whether {@link #prepare} has returned, so that no failure is thrown
+   */
+  void follow(boolean isPrepared) throws InterruptedException {
+    boolean hasStarted = isPrepared;
+    for (int failures = 0; ; ) {
+      boolean hasRead = false;
+      try {
+        // Without a quorum, old files are better than none. The next update replaces them.
+        read(failures > 0 && !hasStarted && installer.isUnused());
+        hasRead = true;
+        do {
+          apply();
+          hasStarted = true;
+          failures = 0;
+        } while (!source.awaitChange(agent));
+      } catch (CliException | MusterException | IOException e) {
+        CliException failure = CliException.of(e);
+        boolean mayBeMistake = !hasStarted && (failures == 0 || installer.isUnused());
+        if (mayBeMistake && (hasRead || !failure.isTransient())) {
+          throw failure;
+        }
+        pause("Keeping the files and retrying: " + failure.getMessage(), ++failures);
+      }
     }
-    if (isNewCluster) {
-      cluster = api.cluster();
-      reports.reset();
+  }
+
+  private void pause(String note, int failures) throws InterruptedException {
+    if (Thread.interrupted()) {
+      throw new InterruptedException();
     }
-    String problem = snapshot.problem();
+    notes.accept(note);
+    Thread.sleep(ExponentialBackoff.pauseMillis(failures, 1_000, 16_000));
+  }
+
+  /** Replaces the snapshot. Fails if the new one cannot be written as files. */
+  private void read(boolean isLocal) throws IOException, InterruptedException {
+    Snapshot next = source.read(isLocal);
+    SyncSource.Problem problem = next.problem();
     if (problem != null) {
-      // The reason may name the keys of a secret item, so it is not part of the report.
-      reports.report(
-          snapshot.revisions(), "The configuration cannot be written to the file.", false);
-      throw new CliException(problem, 422);
+      reports.reportFailure(agent.cluster(), next.revisions(), problem.reported());
+      throw new CliException(problem.message(), 422);
+    }
+    snapshot = next;
+    cluster = agent.cluster();
+  }
+
+  private boolean apply() throws IOException, InterruptedException {
+    if (lock == null || !installer.needsUpdate(snapshot.files())) {
+      return conclude(installer.install(snapshot));
+    }
+    try (Session session = agent.client().openSession(LOCK_TTL);
+        Held _ = awaitTurn(session, lock)) {
+      read(false); // The change may have been withdrawn meanwhile.
+      return conclude(installer.install(snapshot));
     }
   }
 
-  private boolean apply(Snapshot snapshot) throws IOException, InterruptedException {
-    String failure = installer.install(snapshot);
-    reports.report(snapshot.revisions(), failure, installer.needsRestart(snapshot.files()));
-    if (failure == null) {
-      source.markApplied();
+  /** Keeps reading while it waits, because a silent process counts as ended. */
+  private Held awaitTurn(Session session, String name) throws IOException, InterruptedException {
+    CompletableFuture<Held> turn =
+        CompletableFuture.supplyAsync(
+            () -> session.lock(name).acquire(Duration.ofDays(365)).orElseThrow(),
+            Threads.perTask("muster-lock"));
+    while (true) {
+      try {
+        return turn.get(LOCK_TTL.toSeconds(), TimeUnit.SECONDS);
+      } catch (TimeoutException stillWaiting) {
+        read(false);
+      } catch (ExecutionException e) {
+        throw CliException.of(Objects.requireNonNullElse(e.getCause(), e));
+      }
     }
-    return failure == null;
   }
 
-  /** Returns a session for the lock, or null if no lock is needed for this snapshot. */
-  private @Nullable LockLease lockFor(Snapshot snapshot) throws IOException {
-    return lock != null && installer.needsUpdate(snapshot.files())
-        ? new LockLease(connection, lock, LOCK_TTL)
-        : null;
+  /** Reports and confirms an update, and returns whether it has succeeded. */
+  private boolean conclude(@Nullable String failure) throws InterruptedException {
+    if (failure != null) {
+      reports.reportFailure(cluster, snapshot.revisions(), failure);
+      return false;
+    }
+    reports.reportInstalled(
+        cluster, snapshot.revisions(), installer.needsRestart(snapshot.files()));
+    source.markApplied();
+    return true;
   }
 }

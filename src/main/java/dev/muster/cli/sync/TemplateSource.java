@@ -1,24 +1,20 @@
 package dev.muster.cli.sync;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.muster.cli.api.ApiClient;
 import dev.muster.cli.api.CliException;
 import dev.muster.cli.sync.InstanceLists.Query;
+import dev.muster.client.internal.agent.Agent;
 import dev.muster.concurrent.ExponentialBackoff;
-import dev.muster.concurrent.Threads;
 import dev.muster.format.Property;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.ExecutorCompletionService;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Future;
-import java.util.concurrent.Semaphore;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -44,11 +40,10 @@ final class TemplateSource implements SyncSource {
   /** The configuration values in the last snapshot. Other secrets cannot be in its files. */
   private final Set<String> usedValues = new HashSet<>();
 
-  /** Has a permit while the templates are newer than the last snapshot. */
-  private final Semaphore newTemplates = new Semaphore(0);
+  /** Completes once the templates are newer than the last snapshot. */
+  private volatile CompletableFuture<Boolean> newTemplates = new CompletableFuture<>();
 
   private boolean changesFiles;
-  private boolean hasStarted;
 
   /** The snapshots since the last one that the program has loaded. */
   private int attempts;
@@ -75,73 +70,85 @@ final class TemplateSource implements SyncSource {
   /** Uses other templates from now on, and ends the wait for a change. Any thread may call it. */
   void replaceTemplates(Templates next) {
     templates = next;
-    newTemplates.release();
+    newTemplates.complete(true);
   }
 
   /** Always needs a quorum, because a stale list could lack the instances that are running. */
   @Override
   public Snapshot read(boolean isLocal) throws IOException, InterruptedException {
     attempts++;
+    newTemplates = new CompletableFuture<>();
     lists.refresh();
-    AppValues.Reading reading = values == null ? null : values.refresh();
+    AppValues.Reading reading = values == null ? null : values.read(false);
     Map<String, Long> revisions = reading == null ? Map.of() : reading.response().revisions();
     SecretMask mask = reading == null ? SecretMask.NONE : reading.mask();
     if (reading != null && reading.problem() != null) {
-      return new Snapshot(Map.of(), revisions, reading.problem());
+      return Snapshot.unusable(revisions, reading.problem());
     }
+    Templates.Rendered rendered;
     try {
-      Templates.Rendered rendered = render(reading);
-      return new Snapshot(
-          rendered.files(), revisions, null, mask.retaining(usedValues), rendered.generation());
+      rendered = render(reading);
     } catch (CliException e) {
       if (e.isTransient() || e.hasCode(ApiClient.WRONG_CLUSTER)) {
         throw e;
       }
-      return new Snapshot(Map.of(), revisions, mask.apply(String.valueOf(e.getMessage())));
-    }
-  }
-
-  private Templates.Rendered render(AppValues.@Nullable Reading reading) throws IOException {
-    used.clear();
-    usedValues.clear();
-    Templates.Rendered rendered;
-    try {
-      rendered =
-          templates.render(
-              new Templates.Data() {
-                @Override
-                public List<Map<String, Object>> instances(Query query) {
-                  return used.computeIfAbsent(query, first -> instances.of(query, listed(query)));
-                }
-
-                @Override
-                public @Nullable Property property(String key) {
-                  return propertyOf(reading, key);
-                }
-
-                @Override
-                public Set<String> keys() {
-                  return reading == null ? Set.of() : reading.properties().keySet();
-                }
-              },
-              directory.salt());
-    } finally {
-      instances.forgetUnused();
+      return Snapshot.unusable(revisions, mask.apply(String.valueOf(e.getMessage())));
     }
     boolean replacesFile = directory.wouldReplace(rendered.files());
     if (replacesFile && !used.isEmpty() && used.keySet().stream().allMatch(this::looksWrong)) {
-      // At the start, wait as for an unavailable server. Later, a change has probably caused this.
-      throw new CliException(
-          ("The new files would have no instance of %s, so the existing ones stay. Check the"
-                  + " namespace and the names, register an instance, or remove the files.")
-              .formatted(used.keySet().stream().map(Query::service).distinct().sorted().toList()),
-          hasStarted ? 422 : 503);
+      return withoutInstances(revisions, mask);
     }
     used.keySet().stream()
         .filter(lists::isAbsent)
         .forEach(query -> warnings.accept("The service " + query.service() + " has no instances."));
     changesFiles = replacesFile || directory.isReloadPending() || directory.isUnused();
-    return rendered;
+    return new Snapshot(
+        rendered.files(), revisions, null, mask.retaining(usedValues), rendered.generation());
+  }
+
+  /**
+   * Keeps the existing files. After an update from this cluster, a change has probably named the
+   * wrong service. Before one, the instances may still register, so this fails as in an outage.
+   */
+  private Snapshot withoutInstances(Map<String, Long> revisions, SecretMask mask) {
+    List<String> services = used.keySet().stream().map(Query::service).distinct().sorted().toList();
+    String reason =
+        mask.apply(
+            "The new files would have no instance of %s, so the existing ones stay."
+                .formatted(services));
+    String message =
+        reason + " Check the namespace and the names, register an instance, or remove the files.";
+    if (!lists.hasApplied()) {
+      throw new CliException(message, 503);
+    }
+    return Snapshot.unusable(revisions, new Problem(message, reason));
+  }
+
+  private Templates.Rendered render(AppValues.@Nullable Reading reading) throws IOException {
+    used.clear();
+    usedValues.clear();
+    try {
+      return templates.render(
+          new Templates.Data() {
+            @Override
+            public List<Map<String, Object>> instances(Query query) {
+              return used.computeIfAbsent(query, first -> instances.of(query, lists.get(query)));
+            }
+
+            @Override
+            public @Nullable Property property(String key) {
+              return propertyOf(reading, key);
+            }
+
+            @Override
+            public Set<String> keys() {
+              return reading == null ? Set.of() : reading.properties().keySet();
+            }
+          },
+          directory.salt());
+    } finally {
+      instances.forgetUnused();
+    }
   }
 
   /**
@@ -153,15 +160,7 @@ final class TemplateSource implements SyncSource {
     return !lists.wasApplied(query)
         && Objects.requireNonNull(used.get(query)).isEmpty()
         && (lists.isAbsent(query)
-            || listed(query).stream().anyMatch(TemplateInstances::getsTraffic));
-  }
-
-  private List<JsonNode> listed(Query query) {
-    try {
-      return lists.get(query);
-    } catch (IOException e) {
-      throw CliException.of(e);
-    }
+            || lists.get(query).stream().anyMatch(TemplateInstances::getsTraffic));
   }
 
   private @Nullable Property propertyOf(AppValues.@Nullable Reading reading, String key) {
@@ -180,47 +179,26 @@ final class TemplateSource implements SyncSource {
   }
 
   @Override
-  public void requireItems(Snapshot snapshot) {
-    if (values != null) {
-      values.requireItems(snapshot.revisions());
-    }
-  }
-
-  @Override
   public void markApplied() throws InterruptedException {
     lists.markApplied(used.keySet(), changesFiles);
-    hasStarted = true;
     attempts = 0;
   }
 
   /** Also asks for a new snapshot after an idle poll, so that host names are resolved again. */
   @Override
-  public boolean awaitChange() throws InterruptedException {
+  public boolean awaitChange(Agent agent) throws InterruptedException {
     if (attempts > 0) {
       // The check or the reload has failed, and a poll for the unconfirmed lists would not wait.
       Thread.sleep(ExponentialBackoff.pauseMillis(attempts, 1_000, 8_000));
       return true;
     }
-    ExecutorService threads = Threads.cachedPool("muster-wait");
-    try {
-      var polls = new ExecutorCompletionService<Boolean>(threads);
-      for (var poll : lists.polls()) {
-        var _ = polls.submit(poll);
-      }
-      if (values != null) {
-        var _ = polls.submit(values::awaitChange);
-      }
-      var _ = polls.submit(() -> newTemplates.tryAcquire(WAIT_SECONDS_MAX, TimeUnit.SECONDS));
-      Future<Boolean> first = polls.poll(WAIT_SECONDS_MAX, TimeUnit.SECONDS);
-      if (first != null) {
-        first.get();
-      }
-      return true;
-    } catch (ExecutionException e) {
-      throw CliException.of(Objects.requireNonNullElse(e.getCause(), e));
-    } finally {
-      threads.shutdownNow();
+    List<CompletableFuture<Boolean>> polls = new ArrayList<>(lists.poll());
+    if (values != null) {
+      polls.addAll(values.poll());
     }
+    polls.add(newTemplates.copy().completeOnTimeout(true, WAIT_SECONDS_MAX, TimeUnit.SECONDS));
+    agent.awaitChange(polls);
+    return true;
   }
 
   @Override

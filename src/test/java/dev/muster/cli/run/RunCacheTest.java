@@ -23,6 +23,8 @@ import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests that {@code muster run} keeps a secret only in encrypted form. */
@@ -58,14 +60,13 @@ class RunCacheTest {
              "properties": [{"key": "password", "value": "%s", "item": "db.yaml"}]}\
             """
                 .formatted(isSecret, PASSWORD)),
-        "",
         "east",
         false);
   }
 
   private List<Path> files() throws IOException {
-    try (Stream<Path> files = Files.list(options.cacheDirectory)) {
-      return files.toList();
+    try (Stream<Path> files = Files.list(directory.resolve("cache"))) {
+      return files.filter(file -> file.getFileName().toString().contains(".json")).toList();
     }
   }
 
@@ -92,15 +93,28 @@ class RunCacheTest {
     assertEquals(response(true), open().read().orElseThrow());
     assertEquals("", log.toString(UTF_8));
 
-    Files.writeString(token, "first");
+    connection.tokenFile = Files.writeString(directory.resolve("another"), "first");
     assertTrue(open().read().isEmpty());
     CliFixture.assertContains("another token", log.toString(UTF_8));
+  }
+
+  @Test
+  @EnabledOnOs(OS.LINUX)
+  void opensAfterRotationsBetweenRuns() throws IOException {
+    open().write(response(true));
+    for (String next : List.of("second", "third")) {
+      Files.writeString(token, next);
+      assertEquals(response(true), open().read().orElseThrow());
+      assertFalse(hasPassword());
+    }
+    assertEquals("", log.toString(UTF_8));
   }
 
   /** Release 0.10.0 wrote the file, with the token "first" and the default server. */
   @Test
   void opensAReleasedCache() throws IOException {
-    ReleasedData.copy(ReleasedData.FIXTURES.resolve("7ea97670/run-cache"), options.cacheDirectory);
+    ReleasedData.copy(
+        ReleasedData.FIXTURES.resolve("7ea97670/run-cache"), directory.resolve("cache"));
     assertFalse(hasPassword());
     assertEquals(response(true), open().read().orElseThrow());
   }

@@ -29,9 +29,10 @@ class RunSignalsIT {
   private static final String CONFIGURATION =
       """
       {"layers": [{"item": "web.yaml", "revision": 1},
-        {"item": "web.env", "revision": 1, "envText": "COPY=${MUSTER_TOKEN:-none}"}], "properties": [
-        {"key": "db.host", "value": "shared", "kind": "string"},
-        {"key": "url", "value": "//shared/größe", "raw": "//${db.host}/größe", "kind": "string"}]}
+        {"item": "web.env", "revision": 1, "envText": "COPY=${MUSTER_TOKEN:-none}"}], "ignored": [], "properties": [
+        {"key": "db.host", "value": "shared", "kind": "string", "item": "web.yaml"},
+        {"key": "url", "value": "//shared/größe", "raw": "//${db.host}/größe", "kind": "string",
+         "item": "web.yaml"}]}
       """;
 
   private static final String PROGRAM =
@@ -56,6 +57,7 @@ class RunSignalsIT {
         exchange -> {
           try (exchange) {
             exchange.getResponseHeaders().add("ETag", "\"1\"");
+            exchange.getResponseHeaders().add("Muster-Revision", "1");
             exchange.sendResponseHeaders(200, 0);
             exchange.getResponseBody().write(CONFIGURATION.getBytes(StandardCharsets.UTF_8));
           }

@@ -7,12 +7,14 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
-import dev.muster.cli.api.CliException;
-import dev.muster.cli.api.ConnectionOptions;
+import dev.muster.client.Muster;
+import dev.muster.client.MusterException;
+import dev.muster.client.internal.agent.Agent;
 import dev.muster.cluster.Await;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.URI;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -37,36 +39,43 @@ class InstanceListsTest {
   private volatile int lastRevision = 10;
   private volatile String cluster = "first";
   private HttpServer server;
+  private Agent agent;
 
   @BeforeEach
   void start() throws IOException {
     server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
     server.createContext("/", this::respond);
     server.start();
+    agent =
+        Muster.builder()
+            .server(URI.create("http://127.0.0.1:" + server.getAddress().getPort()))
+            .pollWait(Duration.ofSeconds(1))
+            .buildAgent("", false);
   }
 
   @AfterEach
   void stop() {
+    agent.close();
     server.stop(0);
   }
 
   @Test
   void aBurstOfChangesIsOneUpdateAndIsConfirmedOnlyAfterIt() throws Exception {
-    try (InstanceLists lists = applied(LONG, LONG)) {
+    try (InstanceLists lists = applied(LONG)) {
       lastRevision = 15;
       lists.refresh();
       assertEquals(15, lists.get(CART).get(0).asInt());
       assertEquals(Set.of("\"10\""), Set.copyOf(confirmations));
 
       lists.markApplied(Set.of(CART), true);
-      lists.polls().get(0).call();
+      agent.awaitChange(lists.poll());
       assertEquals("\"15\"", confirmations.get(confirmations.size() - 1));
     }
   }
 
   @Test
   void endlessChangesDoNotHoldAnUpdateBack() throws Exception {
-    try (InstanceLists lists = applied(Duration.ofMillis(50), LONG)) {
+    try (InstanceLists lists = applied(Duration.ofMillis(50))) {
       lastRevision = Integer.MAX_VALUE;
       lists.refresh();
       assertEquals(revision.get(), lists.get(CART).get(0).asInt());
@@ -75,7 +84,7 @@ class InstanceListsTest {
 
   @Test
   void aSlowReloadStaysSubscribedWithTheOldList() throws Exception {
-    try (InstanceLists lists = applied(LONG, SHORT)) {
+    try (InstanceLists lists = applied(LONG)) {
       lastRevision = 11;
       lists.refresh();
       confirmations.clear();
@@ -86,9 +95,9 @@ class InstanceListsTest {
 
   @Test
   void noRevisionIsCarriedOverToAnotherCluster() throws Exception {
-    try (InstanceLists lists = applied(LONG, LONG)) {
+    try (InstanceLists lists = applied(LONG)) {
       cluster = "second";
-      assertThrows(CliException.class, lists::refresh);
+      assertThrows(MusterException.class, lists::refresh);
       lists.refresh();
       lists.get(CART);
       assertEquals(List.of("\"0\""), confirmations);
@@ -96,12 +105,9 @@ class InstanceListsTest {
     }
   }
 
-  private InstanceLists applied(Duration quietMax, Duration keepAlive) throws Exception {
-    var connection =
-        new ConnectionOptions(
-            Map.of("MUSTER_URL", "http://127.0.0.1:" + server.getAddress().getPort()));
-    var pace = new InstanceLists.Pace(SHORT, quietMax, SHORT, SHORT, keepAlive);
-    var lists = new InstanceLists(connection.open(), connection, "edge", pace);
+  private InstanceLists applied(Duration quietMax) throws Exception {
+    var lists =
+        new InstanceLists(agent, "edge", new InstanceLists.Pace(SHORT, quietMax, SHORT, SHORT));
     lists.get(CART);
     assertEquals(List.of("\"0\""), confirmations);
     lists.markApplied(Set.of(CART), true);
@@ -112,6 +118,7 @@ class InstanceListsTest {
   private void respond(HttpExchange exchange) throws IOException {
     String named = exchange.getRequestHeaders().getFirst("Muster-Cluster");
     if (named != null && !named.equals(cluster)) {
+      exchange.getResponseHeaders().add("Muster-Cluster", cluster);
       exchange.getResponseHeaders().add("Content-Type", "application/problem+json");
       send(
           exchange, 409, "{\"status\": 409, \"code\": \"wrong-cluster\", \"cluster\": \"second\"}");
@@ -120,6 +127,7 @@ class InstanceListsTest {
     confirmations.add(exchange.getRequestHeaders().getFirst("If-None-Match"));
     int current = revision.updateAndGet(old -> Math.min(old + 1, lastRevision));
     exchange.getResponseHeaders().add("Muster-Cluster", cluster);
+    exchange.getResponseHeaders().add("Muster-Revision", Integer.toString(current));
     exchange.getResponseHeaders().add("ETag", "\"" + current + "\"");
     send(exchange, 200, "{\"instances\": [" + current + "]}");
   }

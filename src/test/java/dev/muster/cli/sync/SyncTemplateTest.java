@@ -240,6 +240,7 @@ class SyncTemplateTest extends CliFixture {
         "halted",
         () -> run(new ByteArrayOutputStream(), "rollout", "status", "edge.properties").exit() == 3);
     assertEquals("2 1", read("out/f"));
+    assertContains("no instance of [crat]", exits(3, "rollout", "status", "edge.properties").out());
 
     register("b", Map.of());
     awaitContent("out/f", "2 2");

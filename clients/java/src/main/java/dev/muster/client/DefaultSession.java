@@ -1,6 +1,7 @@
 package dev.muster.client;
 
 import dev.muster.client.MusterException.Outcome;
+import dev.muster.client.internal.Log;
 import dev.muster.client.internal.concurrent.Mailbox;
 import dev.muster.client.internal.concurrent.Timer;
 import dev.muster.client.internal.transport.ApiPaths;
@@ -25,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  * Keeps one session alive, with one heartbeat in flight at a time. Holds no thread; thread-safe.
  */
 final class DefaultSession implements Session {
-  private static final Logger LOG = System.getLogger(DefaultSession.class.getName());
+  private static final Logger LOG = new Log(DefaultSession.class);
 
   private static final String INVALID_SECRET = "invalid-secret";
 
@@ -45,6 +46,7 @@ final class DefaultSession implements Session {
   private final Map<String, DefaultCampaign> campaigns = new HashMap<>();
   private final List<Mailbox<MusterException>> lossMailboxes = new ArrayList<>();
   private Backoff backoff;
+  private final FailureCauses causes = new FailureCauses();
   private volatile String cluster;
 
   /** When the last acknowledged heartbeat was sent. */
@@ -119,6 +121,10 @@ final class DefaultSession implements Session {
     }
   }
 
+  synchronized long renewedMillis() {
+    return renewedMillis;
+  }
+
   SessionHoldings holdings() {
     return holdings;
   }
@@ -189,6 +195,7 @@ final class DefaultSession implements Session {
         return;
       }
       if (response != null && response.isSuccess()) {
+        causes.clear();
         cluster = response.cluster(); // A new cluster may not have had an identity yet.
         onHeartbeat(sentMillis);
         return;
@@ -197,7 +204,9 @@ final class DefaultSession implements Session {
           response != null
               ? MusterException.from(response, Outcome.NOT_DONE)
               : Futures.toMusterException(failure);
-      LOG.log(Level.DEBUG, () -> this + " could not be kept alive: " + cause.getMessage());
+      LOG.log(
+          causes.add(cause) ? Level.WARNING : Level.DEBUG,
+          () -> this + " could not be kept alive, retrying: " + cause.getMessage());
       long delayMillis = backoff.nextMillis(Math.min(cause.retryAfterMillis(), ttlMillis / 6));
       long leftMillis = renewedMillis + ttlMillis - timer.nowMillis();
       next =

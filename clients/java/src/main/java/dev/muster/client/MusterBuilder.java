@@ -1,5 +1,6 @@
 package dev.muster.client;
 
+import dev.muster.client.internal.agent.Agent;
 import dev.muster.client.internal.cache.DiskCache;
 import dev.muster.client.internal.concurrent.SystemTimer;
 import dev.muster.client.internal.concurrent.Threads;
@@ -44,6 +45,7 @@ public final class MusterBuilder {
   private String namespace = NAMESPACE_DEFAULT;
   private @Nullable Path cacheDirectory;
   private @Nullable Path cacheKeyFile;
+  private @Nullable Path tokenFile;
   private @Nullable Executor listenerExecutor;
   private @Nullable String clientName;
   private final SortedMap<String, String> labels = new TreeMap<>();
@@ -142,6 +144,7 @@ public final class MusterBuilder {
    */
   public MusterBuilder token(Supplier<String> newToken) {
     token = newToken == null ? null : () -> validateToken(newToken.get().strip());
+    tokenFile = null;
     return this;
   }
 
@@ -151,7 +154,9 @@ public final class MusterBuilder {
    * unreadable.
    */
   public MusterBuilder tokenFile(Path file) {
-    return token(() -> readToken(file));
+    token(() -> readToken(file));
+    tokenFile = file;
+    return this;
   }
 
   private static String readToken(Path file) {
@@ -202,7 +207,7 @@ public final class MusterBuilder {
   /**
    * Sets a file with at least 16 random bytes, from which the key for the secrets in the disk cache
    * is derived. By default it is derived from the token, or else from the client certificate's key.
-   * Set this if the credential can change while no client runs.
+   * Set this if the cache outlives both its credential and its pod or the uptime of its host.
    */
   public MusterBuilder cacheKeyFile(Path file) {
     cacheKeyFile = file;
@@ -287,15 +292,30 @@ public final class MusterBuilder {
    *     invalid, or a server's URL is not HTTPS although TLS files are set
    */
   public Muster build() {
-    if (servers.isEmpty()) {
-      throw new IllegalArgumentException(
-          "at least one server is required, for example http://10.0.0.1:8080");
-    }
     for (URI server : servers) {
       if (!tls.isEmpty() && !server.getScheme().equals("https")) {
         throw new IllegalArgumentException(
             "a CA or client certificate requires https:// URLs, not " + server);
       }
+    }
+    return build(labels());
+  }
+
+  /**
+   * Creates the client of the {@code muster} command. This is not a supported API.
+   *
+   * @param allLabels replaces the labels, and is left to the servers to validate
+   * @param prefersLocal whether its feeds always read without a quorum
+   * @hidden
+   */
+  public Agent buildAgent(String allLabels, boolean prefersLocal) {
+    return new DefaultAgent(build(allLabels), prefersLocal);
+  }
+
+  private Muster build(String allLabels) {
+    if (servers.isEmpty()) {
+      throw new IllegalArgumentException(
+          "at least one server is required, for example http://10.0.0.1:8080");
     }
     ApiPaths.namespace(namespace);
     SystemTimer ownTimer = timer == null ? new SystemTimer() : null;
@@ -306,7 +326,10 @@ public final class MusterBuilder {
     DiskCache cache = null;
     if (cacheDirectory != null) {
       try {
-        cache = new DiskCache(cacheDirectory, CacheCredential.of(cacheKeyFile, token, tls));
+        Path credentialFile = cacheKeyFile != null ? null : token == null ? tls.key() : tokenFile;
+        cache =
+            new DiskCache(
+                cacheDirectory, CacheCredential.of(cacheKeyFile, token, tls), credentialFile);
       } catch (IOException e) {
         throw new UncheckedIOException("cannot use the cache directory " + cacheDirectory, e);
       }
@@ -315,7 +338,7 @@ public final class MusterBuilder {
     Executor io = Threads.pool("muster-client-io", Limits.IO_THREADS);
     String usedName = clientName == null ? ClientName.unique() : clientName;
     HttpTransport http =
-        new HttpTransport(io, usedTimer, connectTimeoutMillis, usedName, labels(), token, tls);
+        new HttpTransport(io, usedTimer, connectTimeoutMillis, usedName, allLabels, token, tls);
     addresses.forEach(http::prepare);
     if (cache != null) {
       cache.followCredential(usedTimer, io);
@@ -346,7 +369,7 @@ public final class MusterBuilder {
             io,
             listeners,
             usedName,
-            labels(),
+            allLabels,
             reportsConfig,
             operationTimeoutMillis,
             closeTimeoutMillis,

@@ -1,5 +1,6 @@
 package dev.muster.client.internal.cache;
 
+import dev.muster.client.internal.Log;
 import dev.muster.client.internal.concurrent.Timer;
 import java.io.IOException;
 import java.lang.System.Logger;
@@ -34,12 +35,15 @@ public final class DiskCache {
   public static final int FILE_BYTES_MAX = 64 << 20;
   public static final long ABANDONED_AFTER_MILLIS = 10 * 60_000;
   public static final long CREDENTIAL_CHECK_MILLIS = 1_000;
-  private static final Logger LOG = System.getLogger(DiskCache.class.getName());
+  private static final Logger LOG = new Log(DiskCache.class);
 
   private final CacheFiles files;
 
   /** Null if the client has no credential. */
   private final @Nullable CacheKeys keys;
+
+  /** Null unless the credential is in a file. */
+  private final @Nullable KeyHandover handover;
 
   private final AtomicInteger fileCount = new AtomicInteger();
 
@@ -62,17 +66,29 @@ public final class DiskCache {
 
   /** Opens the cache of a client without a credential, which encrypts nothing. */
   public DiskCache(Path directory) throws IOException {
-    this(directory, null);
+    this(directory, null, null);
   }
 
   /**
    * Creates the directory if needed, accessible only to its owner.
    *
-   * @param credential returns the current text from which the key is derived
+   * @param credential returns the current text from which the key is derived. Without it, nothing
+   *     is encrypted
+   * @param credentialFile the file that has this text, if any. The cache then also opens if the
+   *     file has been rotated since the last process ended, as {@link KeyHandover} describes
    */
-  public DiskCache(Path directory, @Nullable Supplier<String> credential) throws IOException {
+  public DiskCache(
+      Path directory, @Nullable Supplier<String> credential, @Nullable Path credentialFile)
+      throws IOException {
     files = new CacheFiles(directory);
-    keys = credential == null ? null : new CacheKeys(credential);
+    handover =
+        credentialFile == null
+            ? null
+            : new KeyHandover(directory, credentialFile.toAbsolutePath().toString());
+    keys =
+        credential == null
+            ? null
+            : new CacheKeys(credential, handover == null ? null : handover.receive());
     fileCount.set(files.list().size());
     files.deleteAbandoned();
   }
@@ -210,13 +226,21 @@ public final class DiskCache {
     }
   }
 
-  /** Encrypts the files of earlier credentials with the current one, if there are any. */
+  /** Moves the files to the current credential's key, and leaves that key to the next process. */
   private void followRotation() {
     if (keys == null) {
       return;
     }
-    CacheKeys own = keys;
-    own.refresh();
+    keys.refresh();
+    encryptAgain(keys);
+    CacheKey settled = keys.settled();
+    if (handover != null && settled != null) {
+      change("keep the cache's key for the next start", () -> handover.leave(settled));
+    }
+  }
+
+  /** Encrypts the files of earlier credentials with the current one, if there are any. */
+  private void encryptAgain(CacheKeys own) {
     List<CacheKey> retired = own.retired();
     if (retired.isEmpty()) {
       return;
