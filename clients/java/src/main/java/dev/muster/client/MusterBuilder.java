@@ -306,7 +306,6 @@ public final class MusterBuilder {
    *
    * @param allLabels replaces the labels, and is left to the servers to validate
    * @param prefersLocal whether its feeds always read without a quorum
-   * @hidden
    */
   public Agent buildAgent(String allLabels, boolean prefersLocal) {
     return new DefaultAgent(build(allLabels), prefersLocal);
