@@ -8,6 +8,7 @@ import dev.muster.cli.api.ConnectionOptions;
 import dev.muster.cli.api.JsonTrees;
 import dev.muster.cli.output.Terminal;
 import dev.muster.cli.reader.EffectiveResponse;
+import dev.muster.client.internal.cache.CacheHome;
 import dev.muster.client.internal.cache.CacheKey;
 import dev.muster.client.internal.cache.KeyHandover;
 import dev.muster.file.Platform;
@@ -22,6 +23,7 @@ import java.util.Arrays;
 import java.util.Base64;
 import java.util.Collections;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.stream.Stream;
@@ -64,9 +66,13 @@ final class RunCache {
                     options.reader.labels)
                 .toString()
             + String.join(",", options.envFiles);
-    directory = options.cacheDirectory;
-    file =
-        directory.resolve(UUID.nameUUIDFromBytes(name.getBytes(StandardCharsets.UTF_8)) + ".json");
+    String fileName = UUID.nameUUIDFromBytes(name.getBytes(StandardCharsets.UTF_8)) + ".json";
+    // All programs share the directory, so only this program's own file can keep it in use.
+    directory =
+        options.cacheDirectory == null
+            ? Objects.requireNonNull(CacheHome.resolve("run/" + fileName).getParent())
+            : options.cacheDirectory;
+    file = directory.resolve(fileName);
     Path tokenFile = keyFile == null ? connection.tokenFile : null;
     handover =
         tokenFile == null ? null : new KeyHandover(directory, name + tokenFile.toAbsolutePath());
