@@ -102,7 +102,7 @@ public record LostKeys(Set<Loss> found, boolean isComplete) {
     }
   }
 
-    /**
+  /**
    * Finds what a change takes from the running processes that read its items.
    *
    * @param isRenamed tests a deleted item. An effective configuration finds such an item under its
@@ -146,7 +146,6 @@ public record LostKeys(Set<Loss> found, boolean isComplete) {
       List<String> read = effect.items().stream().sorted().toList();
       read.stream()
           .filter(item -> cleared.contains(item) && !isRenamed.test(item))
-
           .forEach(item -> found.add(lossOfAll(client.app(), client.profiles(), item)));
       List<Versions> layers = read.stream().map(shrunk::get).filter(Objects::nonNull).toList();
       lossOf(client.app(), client.profiles(), effect.keys(), layers, effect.items())

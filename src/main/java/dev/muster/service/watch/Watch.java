@@ -176,7 +176,7 @@ public final class Watch<T> {
     return found.isUnchanged() || options.known().contains(found.version());
   }
 
-    /** A deleted service's version is 0, and clients accept no 304 that lowers their ETag. */
+  /** A deleted service's version is 0, and clients accept no 304 that lowers their ETag. */
   private boolean hasSameValue(Observation<T> found) {
     return held != null && found.version() >= version && Arrays.equals(held, digest(found));
   }

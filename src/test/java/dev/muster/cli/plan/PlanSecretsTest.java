@@ -80,7 +80,7 @@ class PlanSecretsTest extends CliFixture {
     assertFalse(aborted.toString().contains("hunter"), aborted::toString);
   }
 
-    @Test
+  @Test
   void aRunningProcessLosesADeletedSecretButNoRenamedOne() throws IOException {
     ok("config", "put", "web.yaml", file("a", "password: hunter2"), "--secret");
     given()

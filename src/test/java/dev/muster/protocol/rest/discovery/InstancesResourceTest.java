@@ -260,7 +260,7 @@ public class InstancesResourceTest {
     assertTrue(response.body().contains("cart-1"), response.body());
   }
 
-    @Test
+  @Test
   void theRemovalOfAnEmptyServiceIsNoNotModifiedWithALowerEtag() throws Exception {
     put("/cart-1", BODY);
     given().delete(instances + "/cart-1").then().statusCode(200);
