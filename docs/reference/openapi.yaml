@@ -10919,6 +10919,7 @@ components:
           description: "A key that the process does read, and that may have been meant"
       required:
       - key
+      - similar
     Unresolved:
       type: object
       properties:
@@ -17824,7 +17825,7 @@ paths:
         in: query
         schema:
           type: string
-      - description: "`true` masks the secret values, so that no reveal is audited.\
+      - description: "`true` masks the secret values, and is audited as `secret.inspect`.\
           \ Requires `as=json`"
         name: masked
         in: query
@@ -20934,6 +20935,11 @@ paths:
           type: integer
           format: int32
           minimum: 1
+      - description: "`true` masks a secret's value, and is audited as `secret.inspect`"
+        name: masked
+        in: query
+        schema:
+          type: boolean
       - $ref: "#/components/parameters/MIN_REVISION"
       responses:
         "200":

@@ -9198,7 +9198,7 @@ export interface components {
             /** @description The key that has changed */
             key: string;
             /** @description A key that the process does read, and that may have been meant */
-            similar?: string;
+            similar: string;
         };
         Unresolved: {
             /** @description The item that defines the property */
@@ -13695,7 +13695,7 @@ export interface operations {
                 items?: string;
                 /** @description The client's labels, for example `zone=a,tier=gold` */
                 labels?: string;
-                /** @description `true` masks the secret values, so that no reveal is audited. Requires `as=json` */
+                /** @description `true` masks the secret values, and is audited as `secret.inspect`. Requires `as=json` */
                 masked?: boolean;
                 /** @description `true` leaves out the secrets that the caller may not reveal, and lists them in `ignored`. They may override any value. Requires `as=json` */
                 partial?: boolean;
@@ -15748,6 +15748,8 @@ export interface operations {
                 key: string;
                 /** @description Selects the document that contains this line. A write then needs `If-Match` with the item's revision */
                 line?: number;
+                /** @description `true` masks a secret's value, and is audited as `secret.inspect` */
+                masked?: boolean;
             };
             header?: {
                 /** @description Delays the response until this node has applied the revision */

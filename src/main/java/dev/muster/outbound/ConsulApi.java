@@ -24,7 +24,7 @@ public record ConsulApi<R extends ApiResponse>(HttpApi<R> server, String datacen
     return response.isMissing() && !index(response).isEmpty();
   }
 
-  /** Reads a key, or with the query {@code recurse} or {@code keys} all that start with it. */
+  /** Reads a key, or with the query "recurse" or "keys" all that start with it. */
   public R key(String key, String query) {
     return get(RemoteServer.encode("/kv/%s", key).replace("%2F", "/"), query);
   }

@@ -16,10 +16,10 @@ import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
+import java.util.NavigableSet;
 import java.util.Objects;
 import java.util.Set;
-import java.util.SortedMap;
-import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
@@ -79,7 +79,7 @@ final class IndexUpdate {
   private final WorkBudget budget = new WorkBudget();
 
   /** The applications that must be scanned again, even if they keep their own items. */
-  private final SortedSet<String> stale = new TreeSet<>();
+  private final NavigableSet<String> stale = new TreeSet<>();
 
   /** The stems and recorded names that have come or gone, or whose files have. */
   private final Set<String> changedStems = new HashSet<>();
@@ -135,7 +135,7 @@ final class IndexUpdate {
       scan(LayerName.DEFAULTS, List.of());
       names = names.withSharedProfiles(entry(LayerName.DEFAULTS).application().profiles());
     }
-    SortedMap<String, List<String>> assigned = new TreeMap<>();
+    NavigableMap<String, List<String>> assigned = new TreeMap<>();
     boolean lacksApplications = assignFiles(assigned);
     assigned.forEach((name, items) -> {
       if (!scanned.containsKey(name) || !entry(name).application().items().equals(items)) {
@@ -214,7 +214,7 @@ final class IndexUpdate {
    * Adds the applications whose own items may have changed, and removes the entries of the names
    * that are no applications any more. Returns whether the limit has left any application out.
    */
-  private boolean assignFiles(SortedMap<String, List<String>> assigned) {
+  private boolean assignFiles(NavigableMap<String, List<String>> assigned) {
     Set<String> earlier = new HashSet<>();
     boolean concernsAll =
         base.lacksApplications || !names.sharedProfiles().equals(base.names.sharedProfiles());

@@ -18,11 +18,10 @@ import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.NavigableSet;
 import java.util.Objects;
 import java.util.Set;
-import java.util.SortedMap;
-import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
@@ -114,8 +113,8 @@ public record LostKeys(Set<Loss> found, boolean isComplete) {
       return new LostKeys(found, true);
     }
     // Only these edits can take anything away, so the readers of the others are not compared.
-    SortedSet<String> cleared = new TreeSet<>();
-    SortedMap<String, Versions> shrunk = new TreeMap<>();
+    NavigableSet<String> cleared = new TreeSet<>();
+    NavigableMap<String, Versions> shrunk = new TreeMap<>();
     for (Preview.Edit edit : impact.edits) {
       Node node = Configs.find(impact.state, impact.namespace, edit.item());
       if (node != null && clearsUnknownKeys(edit, node)) {

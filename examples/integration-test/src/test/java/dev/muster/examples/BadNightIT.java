@@ -204,14 +204,17 @@ class BadNightIT {
         () -> fetch("GET", till, "/"));
 
     int legacy = MusterNode.freePort();
-    String server = "printf $SHOP_CURRENCY >values; exec %s -o none -b 127.0.0.1 -p %d";
+    String server =
+        "printf $SHOP_CURRENCY >values; exec %s -o none -b 127.0.0.1 -p %d"
+            .formatted(Program.tool("jwebserver"), legacy);
+
     add(
         "legacy",
         command(
             "run --app legacy --files files --service catalog --address 127.0.0.1 --port " + legacy,
             "sh",
             "-c",
-            server.formatted(Program.tool("jwebserver"), legacy)),
+            server),
         () -> {
           var peers = JsonPath.from(fetch("GET", legacy, "/files/services/catalog.json"));
           return fetch("GET", legacy, "/values") + " " + peers.getList("port");

@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
 
 /** A JVM that can be killed and started again, with its own home and log. */
 final class Program {
@@ -18,7 +19,7 @@ final class Program {
   private final ProcessBuilder builder;
   private final Path log;
   private int skippedChars;
-  private Process process;
+  private @Nullable Process process;
 
   Program(String name, Path home, List<String> arguments, Callable<String> output)
       throws IOException {

@@ -1,6 +1,7 @@
 package dev.muster.examples;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.Objects.requireNonNull;
 
 import com.sun.net.httpserver.HttpServer;
 import dev.muster.client.EffectiveConfig;
@@ -10,6 +11,7 @@ import dev.muster.client.Muster;
 import dev.muster.client.ServiceWatch;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
 import java.nio.file.Path;
@@ -37,7 +39,7 @@ public final class Till {
     serve(
         port,
         () ->
-            config.get().properties().get("shop.currency").value()
+            requireNonNull(requireNonNull(config.get()).properties().get("shop.currency")).value()
                 + " "
                 + catalog.instances().instances().stream().map(Instance::port).toList());
     muster.register("till", Instance.of("till-1", "127.0.0.1", port));
@@ -45,7 +47,8 @@ public final class Till {
 
   /** Responds to every request with the current text. */
   static HttpServer serve(int port, Supplier<String> text) throws IOException {
-    HttpServer server = HttpServer.create(new InetSocketAddress("127.0.0.1", port), 0);
+    HttpServer server =
+        HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), port), 0);
     server.createContext(
         "/",
         exchange -> {

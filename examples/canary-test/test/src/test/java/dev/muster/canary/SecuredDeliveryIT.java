@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.GeneralSecurityException;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -27,16 +28,20 @@ class SecuredDeliveryIT {
   private record Instance(Process process, String url) {}
 
   private final Map<String, Instance> instances = new HashMap<>();
-  private Servers servers;
-  private SecureCluster cluster;
-  private String token;
+  private final Servers servers;
+  private final SecureCluster cluster;
+  private String token = "";
+
+  SecuredDeliveryIT() throws IOException, GeneralSecurityException {
+    servers = new Servers();
+    cluster = new SecureCluster(servers);
+  }
 
   @Test
   @Timeout(value = 15, unit = TimeUnit.MINUTES)
   void springAndQuarkusFollowAPublishACanaryAndADrain() throws Exception {
-    try (var started = new Servers()) {
-      servers = started;
-      cluster = new SecureCluster(servers);
+    try (servers) {
+
       cluster.start();
       deploy();
 
