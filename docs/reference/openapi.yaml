@@ -10919,7 +10919,6 @@ components:
           description: "A key that the process does read, and that may have been meant"
       required:
       - key
-      - similar
     Unresolved:
       type: object
       properties:

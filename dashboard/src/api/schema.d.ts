@@ -9198,7 +9198,7 @@ export interface components {
             /** @description The key that has changed */
             key: string;
             /** @description A key that the process does read, and that may have been meant */
-            similar: string;
+            similar?: string;
         };
         Unresolved: {
             /** @description The item that defines the property */

@@ -50,7 +50,9 @@ public class OpenApiDocument implements OASFilter {
     Components components = document.getComponents();
     Map<String, Endpoint> endpoints = new HashMap<>();
     for (ClassInfo type : index.getKnownClasses()) {
-      if (!type.name().toString().startsWith("dev.muster.")) {
+            // The Java client is compiled into the server, and has its own records of the same names.
+      String name = type.name().toString();
+      if (!name.startsWith("dev.muster.") || name.startsWith("dev.muster.client.")) {
         continue;
       }
       if (type.hasDeclaredAnnotation(Path.class)) {
