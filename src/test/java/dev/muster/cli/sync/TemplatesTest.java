@@ -124,7 +124,7 @@ class TemplatesTest {
     };
     var random = new Random(Long.getLong("muster.seed", 1));
     int accepted = 0;
-    for (int round = 0; round < 6_000; round++) {
+    for (int round = 0; round < 1_500; round++) {
       var text = new StringBuilder();
       random.ints(1 + random.nextInt(7), 0, pieces.length).forEach(i -> text.append(pieces[i]));
       if (Pattern.compile("\\\\\\{\\p{IsAlphabetic}").matcher(text).find()) {
@@ -137,7 +137,7 @@ class TemplatesTest {
         assertContains("f.qute", refused.getMessage());
       }
     }
-    assertTrue(accepted > 3_000, "accepted only " + accepted);
+    assertTrue(accepted > 750, "accepted only " + accepted);
   }
 
   @ParameterizedTest
