@@ -50,7 +50,7 @@ public class OpenApiDocument implements OASFilter {
     Components components = document.getComponents();
     Map<String, Endpoint> endpoints = new HashMap<>();
     for (ClassInfo type : index.getKnownClasses()) {
-            // The Java client is compiled into the server, and has its own records of the same names.
+      // The Java client is compiled into the server, and has its own records of the same names.
       String name = type.name().toString();
       if (!name.startsWith("dev.muster.") || name.startsWith("dev.muster.client.")) {
         continue;
