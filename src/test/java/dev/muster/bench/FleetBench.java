@@ -92,7 +92,7 @@ public final class FleetBench {
   private void run(int size) throws Exception {
     server.start();
     server.addApplications(Fleet.APPLICATIONS);
-    fleet.sendsCounts = subject == Subject.JAVA_CLIENT;
+    fleet.sendsCounts = true;
     for (int i = 0; i < size; i++) {
       fleet.processes.add(server.newProcess(fleet, i));
     }
