@@ -14,6 +14,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -28,6 +29,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * {@code PackageIT} use real ones.
  */
 @DisabledOnOs(OS.WINDOWS)
+@Tag("gate")
 class CacheKeyTest {
   private static final Instant ARCHIVE_DATE = Instant.parse("1980-02-01T00:00:00Z");
   private static final String APPLICATION = "app/muster-2.jar";

@@ -17,6 +17,7 @@ import java.util.jar.Manifest;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -27,6 +28,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Asks a real JVM which options it has got from the image's entry point and from the archive. */
 @DisabledOnOs(OS.WINDOWS)
+@Tag("gate")
 class UserOptionsTest {
   private static final String PRINT = "-XX:+PrintFlagsFinal ";
 

@@ -32,12 +32,14 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
+@Tag("gate")
 class ClusterSetupTest {
   private static final String THREE = "n1@10.0.0.1 n2@N2.example.com:7801 n3@[fd00::3]";
   private static final String MEMBERS = "n1@10.0.0.1:7800,n2@n2.example.com:7801,n3@[fd00::3]:7800";

@@ -25,10 +25,12 @@ import dev.muster.store.leader.NodeReaper;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.pcollections.TreePMap;
 
 /** Tests the size limits and the expiry of delivery records. */
+@Tag("gate")
 class DeliveryRetentionTest extends DeliveryFixture {
 
   @Test

@@ -28,6 +28,7 @@ import java.util.Properties;
 import java.util.Random;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -41,6 +42,7 @@ import org.springframework.core.io.ByteArrayResource;
  * Random text in every charset has the same value for Muster's readers and for the real loaders.
  * Those take no charset, so each gets the same text in the encoding that it expects.
  */
+@Tag("gate")
 class CharsetDifferentialTest {
   private static final long SEED = Long.getLong("muster.seed", 1);
   private static final int TEXTS = 4;

@@ -17,10 +17,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Checks that Muster and SmallRye Config read the same values from random Quarkus files. */
+@Tag("gate")
 class SmallRyeDifferentialTest {
   private static final List<String> LOWEST_FIRST =
       List.of(

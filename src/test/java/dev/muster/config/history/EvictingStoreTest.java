@@ -44,6 +44,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -53,6 +54,7 @@ import org.pcollections.TreePMap;
 /**
  * Runs eviction scans only when a write waits for one, to simulate writers that outpace eviction.
  */
+@Tag("gate")
 class EvictingStoreTest {
   private static final int BUDGET = 1 << 20;
   private static final Precondition ANY = new Precondition.None();

@@ -19,6 +19,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -26,6 +27,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Checks that watchers that randomly cancel and resume miss no event while one thread appends. */
 @Timeout(300)
+@Tag("gate")
 class EventLogStressTest {
   private static final int REVISIONS = 20_000;
   private static final int WATCHERS = 12;

@@ -10,6 +10,7 @@ import dev.muster.store.core.Bytes;
 import dev.muster.supervision.controller.Pod.Effect;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -18,6 +19,7 @@ import org.pcollections.TreePMap;
 /**
  * Counts the processes that the leader visits for one team's work, beyond those of an idle fleet.
  */
+@Tag("gate")
 class FleetSizeTest {
   private static final long PHASE_MILLIS = 8 * MINUTE;
 

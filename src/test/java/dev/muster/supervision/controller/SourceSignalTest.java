@@ -15,6 +15,7 @@ import dev.muster.supervision.traffic.HiddenHarm;
 import dev.muster.supervision.traffic.Traffic;
 import java.util.function.Predicate;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -22,6 +23,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Changes are judged by what fails inside their processes, while all requests succeed. */
+@Tag("gate")
 class SourceSignalTest {
   private static final long SECOND = 1_000;
   private static final long MINUTE = 60_000;

@@ -14,9 +14,11 @@ import dev.muster.error.ErrorCode;
 import dev.muster.store.core.Command;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests that a change is refused before its first write if, and only if, it does not fit. */
+@Tag("gate")
 class DataBudgetTest extends PipelineFixture {
   private static final long MB = 1_000_000;
 

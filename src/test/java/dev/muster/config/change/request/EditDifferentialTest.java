@@ -31,12 +31,14 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * Edits and promotes values of random files, and reads the results with the {@link RealLoaders}.
  * The key must have its new value in its document, and all other values and bytes must stay.
  */
+@Tag("gate")
 class EditDifferentialTest {
   private static final int SEEDS = Integer.getInteger("muster.differential.seeds", 300);
 

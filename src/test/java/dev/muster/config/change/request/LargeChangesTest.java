@@ -29,9 +29,11 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletionException;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests changes that exceed one log entry. */
+@Tag("gate")
 class LargeChangesTest extends PipelineFixture {
   private static final Path STAGED = Path.of("/muster/staged");
   private static final Map<String, String> LARGE = files(1_000, 8_000, "x");

@@ -27,11 +27,13 @@ import dev.muster.store.watch.Scope;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Deletes namespaces that have more nodes than a recursive deletion may remove. */
+@Tag("gate")
 class NamespaceDeletionTest extends ChangeRequestFixture {
   private static final int MANY = Limits.SUBTREE_DELETE_NODES_MAX;
 

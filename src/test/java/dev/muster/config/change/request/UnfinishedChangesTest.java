@@ -27,10 +27,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.concurrent.CompletionException;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.pcollections.TreePMap;
 
 /** Tests changes that stop between their batches. Without staging, ten files fill a batch. */
+@Tag("gate")
 class UnfinishedChangesTest extends PipelineFixture {
   private static final SortedMap<String, String> FILES = fourBatches(1, "x");
 

@@ -6,11 +6,13 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.muster.discovery.health.check.CheckLimits;
 import dev.muster.discovery.instance.Health;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Checks that hang with a timeout of 30 s do not delay the others. */
+@Tag("gate")
 class HangingChecksTest extends CheckRunnerFixture {
   private static final String HANGING = "10.0.0.2";
 
