@@ -43,6 +43,21 @@ class AdminCommandsTest extends CliFixture {
   }
 
   @Test
+  void addsAGrantToARoleOnce() throws IOException {
+    String role = namespace + "-grown";
+    exits(1, "role", "put", role, "--add-grant=read:/cluster");
+    ok("role", "put", role, "--grant=read:/namespaces");
+    ok("role", "put", role, "--holder=group:devs");
+
+    ok("role", "put", role, "--add-grant=publish,read:/namespaces/a");
+    var grown = ok("role", "put", role, "--add-grant=publish,read:/namespaces/a", "--json").json();
+
+    assertEquals(List.of("/namespaces", "/namespaces/a"), grown.findValuesAsText("on"));
+    assertEquals("group:devs", grown.at("/holders/0").asText());
+    ok("role", "delete", role);
+  }
+
+  @Test
   void managesRolesAndUsers() throws IOException {
     String role = namespace + "-team";
     String grant = "read,publish:/namespaces/" + namespace;

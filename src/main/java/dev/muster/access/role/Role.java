@@ -50,7 +50,7 @@ public record Role(
   private static final int NAME_CHARS_MAX = 64;
 
   public Role {
-    grants = List.copyOf(grants);
+    grants = grants.stream().distinct().toList();
     principals = principals.stream().distinct().toList();
     AccessLimits.checkDescription(description);
     Limits.requireAtMost(

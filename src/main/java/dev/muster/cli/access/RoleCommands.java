@@ -34,10 +34,14 @@ public record RoleCommands(ConnectionOptions connection, Terminal terminal) {
       @Parameters(paramLabel = "NAME") String name,
       @Option(
               names = "--grant",
-              required = true,
               paramLabel = "VERBS:ADDRESS",
               description = "For example read,publish:/namespaces/shop. Can be repeated.")
-          List<String> grants,
+          @Nullable List<String> grants,
+      @Option(
+              names = "--add-grant",
+              paramLabel = "VERBS:ADDRESS",
+              description = "Add a grant, and keep the role's others. Can be repeated.")
+          @Nullable List<String> addedGrants,
       @Option(
               names = "--holder",
               paramLabel = "PRINCIPAL",
@@ -48,12 +52,23 @@ public record RoleCommands(ConnectionOptions connection, Terminal terminal) {
           boolean replaces)
       throws IOException {
     ObjectNode body = ApiClient.JSON.createObjectNode();
-    body.putPOJO("grants", grants.stream().map(RoleCommands::grant).toList());
     ApiRequest request = role("PUT", name);
-    if (!replaces
-        && connection.open().jsonIfExists(role("GET", name)) instanceof ObjectNode current) {
+    ApiClient api = connection.open();
+    // Only --grant creates a role, so that a misspelt name does not get the added grant.
+    JsonNode stored =
+        grants == null ? api.json(role("GET", name)) : api.jsonIfExists(role("GET", name));
+    if (stored instanceof ObjectNode current) {
       request.ifMatch(current.path("revision").asLong());
-      body.setAll(current.retain("holders", "description"));
+      body.setAll(
+          replaces ? current.retain("grants") : current.retain("grants", "holders", "description"));
+    }
+    if (grants != null) {
+      grants.stream().map(RoleCommands::grant).forEach(body.putArray("grants")::addPOJO);
+    }
+    if (addedGrants != null) {
+      addedGrants.stream()
+          .map(RoleCommands::grant)
+          .forEach(body.withArrayProperty("grants")::addPOJO);
     }
     if (holders != null) {
       holders.forEach(body.putArray("holders")::add);

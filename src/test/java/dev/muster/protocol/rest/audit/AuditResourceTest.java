@@ -29,7 +29,6 @@ import java.nio.file.Path;
 import java.time.LocalDate;
 import java.time.OffsetDateTime;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
@@ -221,11 +220,12 @@ class AuditResourceTest {
   @Test
   void truncatesFactsOfLargeRole() {
     String role = "access/roles/" + namespace + "-much";
-    String grant =
-        "{\"verbs\":[\"read\"],\"on\":\"/namespaces/a/configs/" + "ä".repeat(500) + "\"}";
+    String grant = "{\"verbs\":[\"read\"],\"on\":\"/namespaces/%d/configs/%s\"}";
+    List<String> grants =
+        IntStream.range(0, 10).mapToObj(i -> grant.formatted(i, "ä".repeat(500))).toList();
     as(admin)
         .contentType(ContentType.JSON)
-        .body("{\"grants\":[" + String.join(",", Collections.nCopies(10, grant)) + "]}")
+        .body("{\"grants\":[" + String.join(",", grants) + "]}")
         .put(API + "/" + role)
         .then()
         .statusCode(201);
