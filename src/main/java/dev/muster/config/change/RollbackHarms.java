@@ -13,9 +13,16 @@ import org.jspecify.annotations.Nullable;
 public final class RollbackHarms {
   private RollbackHarms() {}
 
-  /** Returns the rule for the rollback of one change. Undoing only a secret's change is meant. */
+  /**
+   * Returns the rule for the rollback of one change. Undoing only a secret's change is meant. So is
+   * undoing a deletion, as of a folder, because its secrets return with their latest content.
+   */
   public static HarmRule ofUndo() {
-    return plan -> plan.changedSteps().size() == 1 ? List.of() : secrets(plan);
+    return plan -> {
+      List<Step> steps = plan.changedSteps();
+      boolean undoesDeletion = steps.stream().allMatch(step -> step.action() == Plan.Action.CREATE);
+      return steps.size() == 1 || undoesDeletion ? List.of() : secrets(plan);
+    };
   }
 
   /** Returns the rule for a rollback to a point, of one application or, for null, of all. */

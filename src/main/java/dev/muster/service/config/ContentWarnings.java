@@ -2,6 +2,8 @@ package dev.muster.service.config;
 
 import dev.muster.access.permission.Verb;
 import dev.muster.config.application.process.EnvFileReaders;
+import dev.muster.config.change.Plan;
+import dev.muster.config.change.Plan.Step;
 import dev.muster.config.effective.layer.LayerName;
 import dev.muster.config.item.Configs;
 import dev.muster.config.item.Content;
@@ -16,26 +18,29 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeSet;
+import java.util.stream.Collectors;
 
 /** Warns of the mistakes that an item's name or content shows by itself. */
 final class ContentWarnings {
   private ContentWarnings() {}
 
   /** Warns of a new {@code app.yaml} whose author probably meant the existing {@code app.yml}. */
-  static List<String> ofNewItems(Call call, State before, String namespace, Set<String> items) {
+  static List<String> ofNewItems(Call call, Plan plan) {
+    String namespace = plan.namespace();
+    // The author knows of an item that the same change writes, renames or deletes.
+    Set<String> named = plan.steps().stream().map(Step::item).collect(Collectors.toSet());
     List<String> warnings = new ArrayList<>();
-    for (String item : new TreeSet<>(items)) {
-      if (Configs.find(before, namespace, item) != null) {
+    for (Step step : plan.steps()) {
+      if (step.action() != Plan.Action.CREATE) {
         continue;
       }
-      for (String other : LayerName.overridingNames(item)) {
-        if (!items.contains(other)
-            && Configs.find(before, namespace, other) != null
+      for (String other : LayerName.overridingNames(step.item())) {
+        if (!named.contains(other)
+            && Configs.find(plan.state(), namespace, other) != null
             && call.isAllowed(Verb.READ, Addresses.item(namespace, other))) {
           warnings.add(
               "%s is a new item. The existing %s takes precedence for the keys that both have."
-                  .formatted(item, other));
+                  .formatted(step.item(), other));
         }
       }
     }

@@ -83,7 +83,7 @@ public class PublishWarnings {
       }
     }
     return concat(
-        ContentWarnings.ofNewItems(call, plan.state(), plan.namespace(), contents.keySet()),
+        ContentWarnings.ofNewItems(call, plan),
         ContentWarnings.ofContents(plan.state(), plan.namespace(), contents, cipher));
   }
 

@@ -302,6 +302,26 @@ class FolderChangesTest extends AccessFixture {
   }
 
   @Test
+  void undoingAFoldersDeletionBringsItsSecretsBack() {
+    put("old/a.yaml", "a: 1");
+    put("old/db.yaml?secret=true", "password: first");
+    put("old/db.yaml", "password: second");
+    String revision = post(admin, "/delete-folder/old").extract().header("Muster-Revision");
+
+    post(admin, "/rollback?revision=" + revision).statusCode(200);
+
+    assertEquals("password: second", as(admin).get(url("/configs/old/db.yaml")).asString());
+    as(token("read", "read")).get(url("/configs/old/db.yaml")).then().statusCode(403);
+  }
+
+  @Test
+  void aNewExtensionIsNotSaidToLoseAgainstTheOldOne() {
+    put("cart.yml", "a: 1");
+    var renamed = post(admin, "/rename/cart.yml?to=cart.yaml").statusCode(200).extract();
+    assertEquals(List.of(), renamed.jsonPath().getList("warnings"));
+  }
+
+  @Test
   void aFolderThatIsTooLargeIsRefusedWhole() {
     importKeys("many/", ConfigLimits.FOLDER_ITEMS_MAX + 1);
     importKeys("long/" + "n".repeat(2_000), 200);
