@@ -67,9 +67,13 @@ public record Finding(String file, int line, String message) {
         && places.getFirst() instanceof ItemLine first) {
       return new Finding(first.item(), first.line(), failure.detail());
     }
+    String advice =
+        failure.member("include") instanceof String missing
+            ? " If only the server has it, pass --secret " + missing + "."
+            : "";
     return failure.member("item") instanceof String item
             && failure.member("line") instanceof Integer line
-        ? new Finding(item, line, failure.detail())
+        ? new Finding(item, line, failure.detail() + advice)
         : new Finding("", 0, "'%s' does not load. %s".formatted(application, failure.detail()));
   }
 }

@@ -127,6 +127,7 @@ class ValidateCommandTest {
   void aDeclaredSecretCanBeIncluded() throws IOException {
     file("cart.yaml", "muster.include: secrets/db.json");
     assertEquals(List.of("cart.yaml:1"), errors());
+    assertContains("pass --secret secrets/db.json.", validate().out());
     assertEquals(List.of(), errors("--secret", "secrets/db.json"));
     assertEquals(List.of("cart.yaml:1"), errors("--secret", "cart.yaml"));
   }
