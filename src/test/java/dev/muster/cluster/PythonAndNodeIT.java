@@ -46,6 +46,10 @@ class PythonAndNodeIT {
 
   @TempDir Path directory;
   private Path page = PAGE;
+
+  /** The key of the page's live value. */
+  private String key = "timeout";
+
   private MusterProcess node;
   private String adminToken = "";
   private URI admin;
@@ -105,7 +109,7 @@ class PythonAndNodeIT {
 
     for (Program program : programs) {
       haltsABadCanary(program, awaitRegistration(program), "The check of");
-      assertTrue(Files.readString(program.log).contains("retries is not an integer"), this::logs);
+      assertTrue(Files.readString(program.log).contains("timeout is not an integer"), this::logs);
     }
     servePayment("second", 1);
     confirmADrain("second");
@@ -146,6 +150,7 @@ class PythonAndNodeIT {
   @Test
   void theReleasedRecipesFollowValuesAndInstancesThroughARotationAndAnOutage() throws Exception {
     page = RELEASED_PAGE;
+    key = "retries";
     register("standby", "10.0.0.7", 0);
     register("first", "10.0.0.8", 1);
     start("snake", "python3", ".py", "import json");
@@ -220,13 +225,13 @@ class PythonAndNodeIT {
 
   private void haltsABadCanary(Program program, String client, String reason) throws IOException {
     String rollout = SHOP + "/rollouts/" + program.name + "/live.json";
-    CLIENT.put(admin, rollout + "?clients=" + client, "{\"retries\": \"banana\"}").expect(201);
+    CLIENT.put(admin, rollout + "?clients=" + client, "{\"" + key + "\": \"banana\"}").expect(201);
     await(
         "the halt",
         () -> CLIENT.get(admin, rollout).json().at("/rollout/state").asText().equals("halted"));
     String why = CLIENT.get(admin, rollout).json().at("/rollout/why").asText();
     assertTrue(why.contains(reason), why);
-    assertEquals(3, program.answer().path("retries").asInt());
+    assertEquals(3, program.answer().path(key).asInt());
     CLIENT.delete(admin, rollout).expect(200, 204);
   }
 
@@ -263,7 +268,7 @@ class PythonAndNodeIT {
     node.kill();
     await("both try again", () -> failedPolls() >= before + 8);
     for (Program program : programs) {
-      assertEquals(4, program.answer().path("retries").asInt());
+      assertEquals(4, program.answer().path(key).asInt());
       assertEquals("10.0.0.9:8443", program.answer().path("payment").asText());
     }
     node.start().awaitReady();
@@ -291,20 +296,20 @@ class PythonAndNodeIT {
     CLIENT.putJson(admin, PAYMENT + "/instances/" + id, instance).expect(201);
   }
 
-  private void publish(int retries) throws IOException {
+  private void publish(int value) throws IOException {
     for (Program program : programs) {
       String item = SHOP + "/configs/" + program.name + "/live.json";
-      CLIENT.put(admin, item, "{\"retries\": " + retries + "}").expect(200);
+      CLIENT.put(admin, item, "{\"" + key + "\": " + value + "}").expect(200);
     }
   }
 
-  private void awaitAnswers(int retries, String payment) {
+  private void awaitAnswers(int value, String payment) {
     for (Program program : programs) {
       await(
-          program.name + " answers with " + retries + " and " + payment,
+          program.name + " answers with " + value + " and " + payment,
           () -> {
             JsonNode answer = program.answer();
-            return answer.path("retries").asInt() == retries
+            return answer.path(key).asInt() == value
                 && answer.path("payment").asText().equals(payment);
           });
     }
