@@ -7,6 +7,7 @@ import dev.muster.certificate.Validity;
 import dev.muster.config.secret.MasterKeys;
 import dev.muster.config.secret.SecretException;
 import dev.muster.discovery.health.runner.CheckRunner;
+import dev.muster.protocol.consul.RefusedRegistrationLog;
 import dev.muster.service.problem.ProblemKind;
 import dev.muster.store.leader.Heartbeats;
 import dev.muster.store.replicated.peer.ClusterNodes;
@@ -45,6 +46,7 @@ class ProductionCheck {
   private final AuditLog auditLog;
   private final Heartbeats heartbeats;
   private final CheckRunner checks;
+  private final RefusedRegistrationLog refusals;
   private volatile @Nullable Long scrapedNanos;
 
   ProductionCheck(
@@ -56,7 +58,8 @@ class ProductionCheck {
       ScheduledBackups backups,
       AuditLog auditLog,
       Heartbeats heartbeats,
-      CheckProducer.ActiveChecks checks) {
+      CheckProducer.ActiveChecks checks,
+      RefusedRegistrationLog refusals) {
     this.config = config;
     this.muster = muster;
     this.authentication = authentication;
@@ -66,6 +69,7 @@ class ProductionCheck {
     this.auditLog = auditLog;
     this.heartbeats = heartbeats;
     this.checks = checks.runner();
+    this.refusals = refusals;
   }
 
   void recordScrapes(@Observes Router router) {
@@ -123,6 +127,9 @@ class ProductionCheck {
     if (lateMillis > 0) {
       found.put(ProblemKind.CHECKS_LATE.name(), Long.toString(lateMillis / 1_000));
     }
+    refusals
+        .latest(System.nanoTime())
+        .ifPresent(refusal -> found.put(ProblemKind.REGISTRATION_REFUSED.name(), refusal));
     return new ClusterNodes.OwnChecks(gaps, found);
   }
 

@@ -17,11 +17,16 @@ public class ConsulAdapter extends HttpAdapter {
   private static final String DEFAULT_NAMESPACE = "default";
 
   private final String datacenter;
-  private final RefusedRegistrationLog refusals = new RefusedRegistrationLog();
+  private final RefusedRegistrationLog refusals;
 
-  ConsulAdapter(ConsulConfig config, Support support, @All List<ConsulRoutes> groups) {
+  ConsulAdapter(
+      ConsulConfig config,
+      Support support,
+      RefusedRegistrationLog refusals,
+      @All List<ConsulRoutes> groups) {
     super("consul", "/v1/", config, support);
     this.datacenter = config.datacenter();
+    this.refusals = refusals;
     groups.forEach(group -> group.addTo(routes));
   }
 

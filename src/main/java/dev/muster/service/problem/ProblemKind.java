@@ -67,6 +67,7 @@ public enum ProblemKind {
   SERVICE_PROTECTED("instances", Severity.WARNING, Scope.SERVICE),
   INSTANCE_DISPLACED("instances", Severity.NOTICE, Scope.SERVICE),
   INSTANCES_UNCHECKED("instances", Severity.WARNING, Scope.SERVICE),
+  REGISTRATION_REFUSED("instances", Severity.NOTICE, Scope.MEMBER),
   ZONE_PROTECTED("zones", Severity.WARNING, Scope.ZONE),
   HOST_MAINTENANCE("zones", Severity.NOTICE, Scope.HOST),
   ROLLOUT_HALTED("changes", Severity.WARNING, Scope.ITEM),

@@ -6,6 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.muster.error.ErrorCode;
 import dev.muster.error.MusterException;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
@@ -21,6 +23,17 @@ class RefusedRegistrationLogTest {
     assertTrue(log.report(PATH, "10.0.0.1", denied));
     assertFalse(log.report(PATH, "10.0.0.1", denied));
     assertTrue(log.report(PATH, "10.0.0.1", MusterException.invalidField("Port", "is negative")));
+  }
+
+  @Test
+  void theLastRefusalIsAProblemForADay() {
+    log.report("/v1/kv/a", "10.0.0.1", denied);
+    assertEquals(Optional.empty(), log.latest(System.nanoTime()));
+
+    log.report(PATH, "10.0.0.2", denied);
+    long nowNanos = System.nanoTime();
+    assertEquals(Optional.of("10.0.0.2 with not-allowed"), log.latest(nowNanos));
+    assertEquals(Optional.empty(), log.latest(nowNanos + TimeUnit.DAYS.toNanos(1)));
   }
 
   @Test
