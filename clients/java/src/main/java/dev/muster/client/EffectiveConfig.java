@@ -20,12 +20,6 @@ import org.jspecify.annotations.Nullable;
 public record EffectiveConfig(
     List<Layer> layers, Map<String, Property> properties, boolean isStale, List<Source> sources) {
   /**
-   * The only sign by which a server of version 0.1.0 marks a withheld secret. Without it, an
-   * application would start there with a part of its configuration.
-   */
-  private static final String LEGACY_WITHHELD_REASON = "it is secret, and you may not reveal it";
-
-  /**
    * One revision of an item.
    *
    * @param isCanary whether the content comes from a rollout in progress
@@ -92,7 +86,7 @@ public record EffectiveConfig(
           isStale);
     }
     for (JsonBody ignored : body.objects("ignored")) {
-      if (ignored.isSet("withheld") || ignored.text("reason").equals(LEGACY_WITHHELD_REASON)) {
+      if (ignored.isSet("withheld")) {
         String detail =
             "The secret item " + ignored.text("item") + " requires the reveal permission";
         throw new MusterException("not-allowed", 403, detail, Outcome.NOT_DONE, -1, 0, null);

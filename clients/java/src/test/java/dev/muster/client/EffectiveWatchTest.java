@@ -363,22 +363,17 @@ class EffectiveWatchTest extends ClientFixture {
 
   @Test
   void aWithheldSecretIsAnError() throws Exception {
-    for (String marker :
-        List.of(
-            "\"withheld\":true,\"reason\":\"\"",
-            "\"reason\":\"it is secret, and you may not reveal it\"")) {
-      server.always(
-          FakeServer.json(
-              200,
-              7,
-              "{\"layers\":[],\"properties\":[],\"ignored\":[{\"item\":\"db.yaml\","
-                  + marker
-                  + "}]}"));
-      try (EffectiveWatch watch = watch()) {
-        Await.until("the failure", () -> watch.failure().isPresent());
-        assertEquals("not-allowed", watch.failure().orElseThrow().code());
-        assertFalse(watch.ready().isDone());
-      }
+    server.always(
+        FakeServer.json(
+            200,
+            7,
+            """
+            {"layers":[],"properties":[],"ignored":[{"item":"db.yaml","withheld":true}]}\
+            """));
+    try (EffectiveWatch watch = watch()) {
+      Await.until("the failure", () -> watch.failure().isPresent());
+      assertEquals("not-allowed", watch.failure().orElseThrow().code());
+      assertFalse(watch.ready().isDone());
     }
   }
 
