@@ -3213,6 +3213,14 @@ components:
       required:
       - elections
       - total
+    EndDeclared:
+      type: object
+      properties:
+        client:
+          type: string
+          description: "The client's name, as in its `Muster-Client` header"
+      required:
+      - client
     EnterBody:
       type: object
       properties:
@@ -20433,6 +20441,55 @@ paths:
           $ref: "#/components/responses/Status500"
         "503":
           $ref: "#/components/responses/Status503"
+  /api/v1/namespaces/{namespace}/processes/{client}:
+    delete:
+      summary: Declare that a client's process has ended
+      description: The process counts as running again if it reads its configuration
+        or has an instance.
+      operationId: endProcess
+      tags:
+      - Configuration
+      parameters:
+      - name: namespace
+        in: path
+        required: true
+        schema:
+          type: string
+      - name: client
+        in: path
+        required: true
+        schema:
+          type: string
+      responses:
+        "200":
+          description: OK
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/EndDeclared"
+          headers:
+            Muster-Revision:
+              $ref: "#/components/headers/Muster-Revision"
+            ETag:
+              $ref: "#/components/headers/ETag"
+        "400":
+          $ref: "#/components/responses/Status400"
+        "401":
+          $ref: "#/components/responses/Status401"
+        "403":
+          $ref: "#/components/responses/Status403"
+        "404":
+          $ref: "#/components/responses/Status404"
+        "409":
+          $ref: "#/components/responses/Status409"
+        "429":
+          $ref: "#/components/responses/Status429"
+        "500":
+          $ref: "#/components/responses/Status500"
+        "503":
+          $ref: "#/components/responses/Status503"
+        "507":
+          $ref: "#/components/responses/Status507"
   /api/v1/namespaces/{namespace}/prometheus:
     put:
       summary: Set the connection of metric checks

@@ -235,7 +235,7 @@ RolloutSummary:
   begun: When the rollout of this content started (RFC 3339)
   modified: When the rollout was last modified (RFC 3339)
 
-ClientReport, ReportRecorded, Confirmed:
+ClientReport, ReportRecorded, Confirmed, EndDeclared:
   client: The client's name, as in its `Muster-Client` header
 
 ClientReport, DeliveryStatus:

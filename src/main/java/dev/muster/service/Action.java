@@ -46,6 +46,7 @@ public enum Action {
   SOURCE_DELETE("source.delete", Verb.ADMIN, Audit.ALWAYS),
   SOURCE_SYNC("source.sync", Verb.PUBLISH, Audit.ALWAYS),
   DELIVERY_REPORT_PUT("report.put", Verb.READ, Audit.DENIALS),
+  PROCESS_END("process.end", Verb.READ, Audit.DENIALS),
   RESTART_CONSENT("restart.consent", Verb.REGISTER, Audit.DENIALS),
   RESTART_PAUSE("restart.pause", Verb.PUBLISH, Audit.ALWAYS),
   RESTART_CONTINUE("restart.continue", Verb.PUBLISH, Audit.ALWAYS),

@@ -168,11 +168,18 @@ final class ProcessCensus {
     ClientProcess process = entry.process;
     Evidence last =
         entry.evidence != null ? entry.evidence : new Evidence(round.millis, false, null);
-    if (hasOwnInstance(process) || isInContact(round.presence, entry)) {
+    if (hasOwnInstance(process)
+        || (isInContact(round.presence, entry) && !hasDeclaredEnd(round.state, process))) {
       String application = process.application() == null ? last.application : process.application();
       return new Evidence(round.millis, !process.instances().isEmpty(), application);
     }
     return process.isEnded() || hasEnded(round, entry, last) ? null : last;
+  }
+
+  /** Such a process's last requests still count as contact. A later one rewrites its record. */
+  private boolean hasDeclaredEnd(State state, ClientProcess process) {
+    return process.isEnded()
+        && ProcessMark.DECLARED.equals(ProcessMark.END.find(state, namespace, process.identity()));
   }
 
   /** Also counts the round for a client that has only made single reads. */

@@ -28,7 +28,13 @@ public enum ProcessMark {
   CONTENDER("contender"),
 
   /** The error code with which the process's registration was first refused. */
-  REFUSED_REGISTRATION("refusedRegistration");
+  REFUSED_REGISTRATION("refusedRegistration"),
+
+  /** The end of the process, which the leader otherwise concludes from its silence. */
+  END(ProcessNodes.ENDED);
+
+  /** The value of an {@link #END} that the process has declared itself. */
+  public static final String DECLARED = "declared";
 
   /** A process that still runs removes its marks only after this time, which bounds the writes. */
   private static final long KEPT_MILLIS = TimeUnit.HOURS.toMillis(1);

@@ -215,6 +215,11 @@ public final class ProcessRecorder implements AutoCloseable {
     }
   }
 
+  /** Writes what is queued now, after any batch in flight. The future never fails. */
+  public CompletableFuture<Void> flushQueued() {
+    return flush().thenCompose(_ -> CompletableFuture.allOf(flush()));
+  }
+
   /** Writes a batch for each namespace, unless the last ones are still being written. */
   synchronized CompletableFuture<?> flush() {
     if (!inFlight.isDone() || store.clock().monotonicMillis() < pausedUntilMillis) {

@@ -177,6 +177,19 @@ class ProcessesTest extends ProcessFixture {
   }
 
   @Test
+  void aDeclaredEndOutlastsTheLastContactButNotALaterRead() {
+    read("job", "cart", "10.0.0.1", Kind.OWN, ITEM);
+    watching.add(new Watcher("n", "job"));
+    ProcessMark.END.add(store, "n", "job", ProcessMark.DECLARED);
+    reapAfter(0);
+    assertTrue(isEnded("job"));
+
+    read("job", "cart", "10.0.0.1", Kind.OWN, ITEM);
+    reapAfter(ProcessLimits.OWN_SILENCE_MILLIS);
+    assertFalse(isEnded("job"));
+  }
+
+  @Test
   void aNamesakeInAnotherNamespaceDoesNotHideTheEndOfAProcess() {
     new Namespaces(store).put("other", "", NONE).join();
     read("a", "cart", "10.0.0.1", Kind.OWN, ITEM);

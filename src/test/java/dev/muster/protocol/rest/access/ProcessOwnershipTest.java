@@ -238,6 +238,13 @@ class ProcessOwnershipTest extends AccessFixture {
   }
 
   @Test
+  void anotherTeamCannotEndAProcess() {
+    start(till);
+    as(cart).delete(base + "/processes/" + NAME).then().statusCode(403);
+    as(till).delete(base + "/processes/" + NAME).then().statusCode(200);
+  }
+
+  @Test
   void anotherTeamCannotEndOrConfirmASubscription() {
     start(till);
     String subscriber = base + "/services/till/subscribers/" + NAME;

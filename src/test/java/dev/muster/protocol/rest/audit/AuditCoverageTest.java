@@ -72,7 +72,7 @@ class AuditCoverageTest {
       Pattern.compile(
           "/api/v1/(poll|sessions.*|namespaces/\\{namespace}/("
               + "(barriers|double-barriers|counters|elections|groups|locks|queues|semaphores"
-              + "|reports|diff|effective|instances|region/instances)(/.*)?|restarts/\\{app}/consent"
+              + "|reports|processes|diff|effective|instances|region/instances)(/.*)?|restarts/\\{app}/consent"
               + "|services/\\{service}/(instances/\\{id}(/lease)?|subscribers/.*)))");
 
   /** These need other servers or a running incident, so the record of a failure is enough. */
