@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import dev.muster.cli.api.ApiClient;
+import dev.muster.error.ErrorCode;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -36,6 +37,11 @@ public final class RunProxy implements AutoCloseable {
   public volatile BooleanSupplier isHealthy = () -> true;
   public volatile boolean isDown;
 
+  /** If not null, each request for a path that contains this text gets {@link #refusal}. */
+  public volatile String refusedPath;
+
+  public volatile ErrorCode refusal = ErrorCode.INVALID_TOKEN;
+
   private final HttpServer server =
       HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
   private final ExecutorService threads = Executors.newCachedThreadPool();
@@ -48,8 +54,14 @@ public final class RunProxy implements AutoCloseable {
     server.createContext(
         "/api",
         exchange -> {
+          String refused = refusedPath;
           if (isDown) {
             respond(exchange, 503, "");
+          } else if (refused != null && exchange.getRequestURI().getPath().contains(refused)) {
+            exchange.getResponseHeaders().add("Muster-Revision", "0");
+            exchange.getResponseHeaders().add("Content-Type", "application/problem+json");
+            String problem = "{\"code\":\"%s\",\"detail\":\"Refused.\"}".formatted(refusal.text());
+            respond(exchange, refusal.status(), problem);
           } else if (exchange.getRequestURI().getPath().endsWith("/consent")) {
             JsonNode consent = ApiClient.JSON.readTree(exchange.getRequestBody());
             consents.add(consent);

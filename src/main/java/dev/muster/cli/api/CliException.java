@@ -98,6 +98,14 @@ public final class CliException extends RuntimeException {
   }
 
   /**
+   * Returns whether a cluster that has lost its data would fail like this until it is restored: it
+   * knows neither the credential, nor its grants, nor what was asked for.
+   */
+  public boolean isLikeEmptyCluster() {
+    return hasStatus(401) || hasStatus(403) || hasStatus(404);
+  }
+
+  /**
    * Returns whether the server was unreachable or unavailable, so that a retry may succeed. A check
    * that has not finished would only take as long again.
    */

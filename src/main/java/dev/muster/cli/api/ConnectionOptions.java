@@ -1,6 +1,5 @@
 package dev.muster.cli.api;
 
-import dev.muster.client.Muster;
 import dev.muster.client.MusterBuilder;
 import dev.muster.client.internal.Log;
 import dev.muster.client.internal.agent.Agent;
@@ -85,24 +84,22 @@ public final class ConnectionOptions {
   /**
    * Opens the Java client, for a command that acts for a program.
    *
-   * @param name the client's name, or null for a unique one
+   * @param builder has the settings that only this command needs
    * @param log gets the client's messages
    */
-  public Agent openAgent(@Nullable String name, List<String> labels, Consumer<String> log)
+  public Agent openAgent(MusterBuilder builder, List<String> labels, Consumer<String> log)
       throws IOException {
     Log.redirect(log);
-    MusterBuilder builder =
-        Muster.builder()
-            .namespace(namespace())
-            .connectTimeout(ApiClient.CONNECT_TIMEOUT)
-            .requestTimeout(Duration.ofSeconds(10));
+    builder
+        .namespace(namespace())
+        .connectTimeout(ApiClient.CONNECT_TIMEOUT)
+        .requestTimeout(Duration.ofSeconds(10));
     servers().forEach(builder::server);
-    Optional.ofNullable(name).ifPresent(builder::clientName);
     Optional.ofNullable(caFile()).ifPresent(builder::caCertificates);
     if (token().isPresent()) {
       builder.token(() -> Objects.toString(currentToken(), ""));
     }
-    return builder.buildAgent(String.join(",", labels), local);
+    return builder.buildAgent(String.join(",", labels), local, tokenFile);
   }
 
   /** Returns what the opened clients have sent. */

@@ -8,6 +8,7 @@ import dev.muster.cli.process.ChildProcess;
 import dev.muster.cli.process.OrphanGuard;
 import dev.muster.client.Held;
 import dev.muster.client.Lock;
+import dev.muster.client.Muster;
 import dev.muster.client.MusterException;
 import dev.muster.client.internal.agent.Agent;
 import java.io.IOException;
@@ -64,7 +65,7 @@ public final class LockCommand implements Callable<Integer> {
     if (lock.contains(",")) {
       throw new CliException("Name a single lock, without commas.");
     }
-    Agent agent = connection.openAgent(null, List.of(), terminal.besideProgram()::note);
+    Agent agent = connection.openAgent(Muster.builder(), List.of(), terminal.besideProgram()::note);
     Runtime.getRuntime().addShutdownHook(new Thread(() -> finish(agent)));
     try {
       Lock wanted = agent.client().openSession(Duration.ofSeconds(ttlSeconds)).lock(lock);

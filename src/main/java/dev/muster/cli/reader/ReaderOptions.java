@@ -2,7 +2,6 @@ package dev.muster.cli.reader;
 
 import dev.muster.cli.api.CliException;
 import dev.muster.client.internal.agent.Agent;
-import dev.muster.client.internal.agent.Feed;
 import dev.muster.format.edit.EnvText;
 import java.util.ArrayList;
 import java.util.List;
@@ -41,7 +40,7 @@ public final class ReaderOptions {
    *
    * @param resolves whether the server resolves references, and so fails a canary with a cycle
    */
-  public Feed<Agent.Effective> effective(
+  public Agent.Configuration effective(
       Agent agent, String app, List<String> envFiles, boolean resolves) {
     return agent.effective(
         app,

@@ -1,20 +1,28 @@
 package dev.muster.cli.run;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import dev.muster.cli.api.CliException;
 import dev.muster.cli.api.ConnectionOptions;
 import dev.muster.cli.output.Terminal;
 import dev.muster.cli.reader.EffectiveResponse;
+import dev.muster.client.Muster;
+import dev.muster.client.MusterBuilder;
 import dev.muster.client.MusterException;
 import dev.muster.client.internal.agent.Agent;
-import dev.muster.client.internal.agent.Feed;
 import dev.muster.client.internal.agent.Verdict;
 import dev.muster.client.internal.framework.HostName;
 import dev.muster.concurrent.Scheduler;
+import dev.muster.file.Platform;
 import java.io.IOException;
+import java.nio.file.AccessDeniedException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ThreadLocalRandom;
@@ -30,8 +38,9 @@ final class RunClient implements AutoCloseable {
   final Terminal terminal;
   final String instanceId;
   final Agent agent;
-  final Feed<Agent.Effective> configuration;
+  final Agent.Configuration configuration;
 
+  private final ReleasedCache released;
   private final List<Scheduler> jobs = new ArrayList<>();
 
   /** The kind of error with which each action has last failed. */
@@ -48,8 +57,11 @@ final class RunClient implements AutoCloseable {
     this.options = options;
     this.terminal = terminal;
     instanceId = namePart(HostName.find()) + "-" + UUID.randomUUID().toString().substring(0, 8);
-    String name = namePart(options.app) + "@" + instanceId;
-    agent = connection.openAgent(name, options.reader.labels, terminal::note);
+    released = new ReleasedCache(connection, options);
+    MusterBuilder client = Muster.builder().clientName(namePart(options.app) + "@" + instanceId);
+    Optional.ofNullable(options.cacheKeyFile).ifPresent(client::cacheKeyFile);
+    attempt("use the cache", () -> client.cacheDirectory(createCacheDirectory()));
+    agent = connection.openAgent(client, options.reader.labels, terminal::note);
     configuration = options.reader.effective(agent, options.app, options.envFiles, true);
   }
 
@@ -58,20 +70,43 @@ final class RunClient implements AutoCloseable {
         .replaceAll("[^\\w.-]", "-");
   }
 
+  /** A directory belongs to one cluster, and follows the credential of one application. */
+  private Path createCacheDirectory() throws IOException {
+    String owner = List.of(connection.servers(), connection.namespace(), options.app).toString();
+    String name = UUID.nameUUIDFromBytes(owner.getBytes(UTF_8)).toString();
+    Path directory =
+        Files.exists(released.file) ? released.file.resolveSibling(name) : options.cachePath(name);
+    Platform.createPrivateDirectory(directory);
+    if (!Files.isReadable(directory)) {
+      throw new AccessDeniedException(directory.toString());
+    }
+    return directory;
+  }
+
+  /** Returns the last published values that a program has run with. */
+  Optional<RunValues> cached() {
+    Optional<Agent.Effective> old = released.moveTo(configuration, this::note);
+    return configuration
+        .cached()
+        .or(() -> old)
+        .map(version -> RunVariables.of(version, options, connection));
+  }
+
   /** Reads the configuration. Fails if it has no item, as in a cluster that is being set up. */
   RunValues read(boolean isLocal) {
-    EffectiveResponse response;
+    RunValues values;
     try {
-      response = EffectiveResponse.of(configuration.read(isLocal));
+      values = RunVariables.of(configuration.read(isLocal), options, connection);
     } catch (MusterException e) {
       throw e.code().equals(MusterException.UNKNOWN_ITEM) && options.envFiles.isEmpty()
           ? lacksItems()
           : CliException.of(e);
     }
-    if (response.revisions().isEmpty()) {
+    if (values.response().revisions().isEmpty()) {
       throw lacksItems();
     }
-    return RunVariables.of(response, options, connection);
+    attempt("delete plain caches", () -> released.deleteExposed(values.response()));
+    return values;
   }
 
   private CliException lacksItems() {
@@ -144,6 +179,7 @@ final class RunClient implements AutoCloseable {
 
   @Override
   public void close() {
+    agent.markEnded();
     agent.close();
   }
 }

@@ -25,8 +25,6 @@ import picocli.CommandLine.Mixin;
     description = "Run a program with its configuration in environment variables and files.",
     showEndOfOptionsDelimiterInUsageHelp = true)
 public final class RunCommand implements Callable<Integer> {
-  private static final String PROTECTION = "encrypt the cache";
-
   @Mixin final RunOptions options = new RunOptions();
 
   private final ConnectionOptions connection;
@@ -47,21 +45,15 @@ public final class RunCommand implements Callable<Integer> {
   public Integer call() throws IOException, InterruptedException {
     options.validate();
     Terminal log = terminal.besideProgram();
-    RunCache cache = new RunCache(connection, options, log);
-    proven =
-        cache
-            .read()
-            .map(saved -> RunVariables.of(saved, options, connection))
-            .filter(values -> values.problem() == null)
-            .orElse(null);
     try (var signals = new RunSignals(options.forwardsSighup, log)) {
       OptionalInt exitCode = OptionalInt.empty();
       for (boolean isSuccessor = false; exitCode.isEmpty(); isSuccessor = true) {
         try (var client = new RunClient(connection, options, log)) {
           if (!isSuccessor) {
+            proven = client.cached().filter(values -> values.problem() == null).orElse(null);
             checkPort(client, signals);
           }
-          exitCode = runOnce(client, read(client, isSuccessor), cache, signals);
+          exitCode = runOnce(client, read(client, isSuccessor), signals);
         }
       }
       return exitCode.getAsInt();
@@ -108,7 +100,7 @@ public final class RunCommand implements Callable<Integer> {
         boolean isOutage = e.isTransient() || e.hasStatus(500);
         // An election must not turn a permitted restart into one on the old values.
         boolean triesAgain = isSuccessor && isOutage && attempt == 0;
-        if (proven != null && !triesAgain && (isSuccessor || isOutage || e.hasStatus(404))) {
+        if (proven != null && !triesAgain && (isSuccessor || isOutage || e.isLikeEmptyCluster())) {
           client.note("Starting with the last values that ran. " + e.getMessage());
           return null;
         } else if (!isOutage) {
@@ -121,8 +113,7 @@ public final class RunCommand implements Callable<Integer> {
   }
 
   /** Runs the program, and returns its exit code unless it is to be started again. */
-  private OptionalInt runOnce(
-      RunClient client, @Nullable RunValues served, RunCache cache, RunSignals signals)
+  private OptionalInt runOnce(RunClient client, @Nullable RunValues served, RunSignals signals)
       throws IOException, InterruptedException {
     RunValues values = choose(client, served);
     announce(client, values);
@@ -134,17 +125,9 @@ public final class RunCommand implements Callable<Integer> {
     var watch =
         new RunWatch(
             client, values, served, served == null ? null : failures.get(served.variables()));
-    RunClient.Task protection = () -> cache.protect(watch.latest().response());
-    RunProcess.Outcome outcome;
-    client.repeat(PROTECTION, protection);
-    try {
-      outcome =
-          new RunProcess(client, watch, files, hasFallback, ran -> remember(client, cache, ran))
-              .run(signals);
-    } finally {
-      client.stopJobs();
-      client.attempt(PROTECTION, protection);
-    }
+    RunProcess.Outcome outcome =
+        new RunProcess(client, watch, files, hasFallback, ran -> remember(client, ran))
+            .run(signals);
     RunFailure failure = outcome.failure();
     if (failure != null) {
       client.note(failure.reason());
@@ -196,9 +179,9 @@ public final class RunCommand implements Callable<Integer> {
   }
 
   /** A canary stays out of the cache, where it would outlast its rollout and reach other copies. */
-  private void remember(RunClient client, RunCache cache, RunValues values) {
+  private void remember(RunClient client, RunValues values) {
     if (values != proven && !values.response().isCanary()) {
-      client.attempt("write the cache", () -> cache.write(values.response()));
+      client.configuration.cache(values.version());
     }
     proven = values;
   }

@@ -4,6 +4,7 @@ import dev.muster.cli.api.CliException;
 import dev.muster.cli.process.ChildProcess;
 import dev.muster.cli.reader.ReaderOptions;
 import dev.muster.cli.sync.ProgramFileOptions;
+import dev.muster.client.internal.cache.CacheHome;
 import dev.muster.discovery.DiscoveryLimits;
 import dev.muster.discovery.instance.Instance;
 import dev.muster.error.MusterException;
@@ -188,6 +189,11 @@ final class RunOptions {
               || allowedVariables.stream().noneMatch(name -> name.matches("LANG|LC_.*"));
       default -> true;
     };
+  }
+
+  /** Returns the place of a file or directory in the cache. */
+  Path cachePath(String name) {
+    return cacheDirectory == null ? CacheHome.resolve("run/" + name) : cacheDirectory.resolve(name);
   }
 
   boolean hasHealthCheck() {

@@ -1,6 +1,7 @@
 package dev.muster.cli.run;
 
 import dev.muster.cli.reader.EffectiveResponse;
+import dev.muster.client.internal.agent.Agent;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
@@ -9,12 +10,14 @@ import org.jspecify.annotations.Nullable;
 /**
  * One version of a configuration, as a program's environment variables.
  *
+ * @param response the same version, parsed
  * @param revisions those of the items that give variables
  * @param variables those that Muster adds to the real environment
  * @param keys the state of each key in the configuration, by its variable
  * @param problem why no program can get this version, in which case it has no variables or keys
  */
 record RunValues(
+    Agent.Effective version,
     EffectiveResponse response,
     Map<String, Long> revisions,
     Map<String, String> variables,

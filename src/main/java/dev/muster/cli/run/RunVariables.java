@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.muster.cli.api.CliException;
 import dev.muster.cli.api.ConnectionOptions;
 import dev.muster.cli.reader.EffectiveResponse;
+import dev.muster.client.internal.agent.Agent;
 import dev.muster.config.effective.merge.ReferenceResolver;
 import dev.muster.error.MusterException;
 import dev.muster.format.FormatException;
@@ -43,24 +44,26 @@ final class RunVariables {
   }
 
   /** Never fails: the result names the problem of a configuration that no program can get. */
-  static RunValues of(
-      EffectiveResponse response, RunOptions options, ConnectionOptions environment) {
+  static RunValues of(Agent.Effective version, RunOptions options, ConnectionOptions environment) {
+    EffectiveResponse response = EffectiveResponse.of(version);
     Map<String, Long> revisions = response.revisions();
     if (options.files.hasLayers()) {
       revisions.keySet().removeAll(response.layerRevisions().keySet());
     }
     String problem;
     try {
-      return new RunVariables(options, environment).read(response, revisions);
+      var reader = new RunVariables(options, environment);
+      return new RunValues(version, response, revisions, reader.read(response), reader.keys, null);
     } catch (MusterException e) {
       problem = e.detail();
     } catch (CliException e) {
       problem = String.valueOf(e.getMessage());
     }
-    return new RunValues(response, revisions, Map.of(), new TreeMap<>(), problem);
+    return new RunValues(version, response, revisions, Map.of(), new TreeMap<>(), problem);
   }
 
-  private RunValues read(EffectiveResponse response, Map<String, Long> revisions) {
+  /** Collects the keys, and returns the variables that they add to the real environment. */
+  private Map<String, String> read(EffectiveResponse response) {
     response.envFiles().forEach(this::addEnvFile);
     if (!options.files.hasLayers()) {
       addLayers(response);
@@ -74,7 +77,7 @@ final class RunVariables {
         variables.put(name, key.value());
       }
     });
-    return new RunValues(response, revisions, variables, keys, null);
+    return variables;
   }
 
   private void addEnvFile(JsonNode layer) {

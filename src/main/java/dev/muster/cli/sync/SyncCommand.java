@@ -6,6 +6,7 @@ import dev.muster.cli.api.ExitCodes;
 import dev.muster.cli.output.Terminal;
 import dev.muster.cli.process.SignalHandlers;
 import dev.muster.cli.reader.ReaderOptions;
+import dev.muster.client.Muster;
 import dev.muster.client.internal.agent.Agent;
 import dev.muster.config.harm.SyncedFolder;
 import dev.muster.format.edit.EnvText;
@@ -142,7 +143,8 @@ public final class SyncCommand implements Callable<Integer> {
     if (templates.isEmpty() && app == null) {
       reader.labels.add(SyncedFolder.label(folder()));
     }
-    try (Agent agent = connection.openAgent(clientName, reader.labels, terminal::note);
+    var client = Muster.builder().clientName(clientName);
+    try (Agent agent = connection.openAgent(client, reader.labels, terminal::note);
         SyncSource source = source(agent, files);
         var signals = new SignalHandlers()) {
       var reports = new DeliveryReports(agent, false);

@@ -73,7 +73,7 @@ final class SyncDirectory {
   /**
    * Opens or creates a directory.
    *
-   * @param owner what the files are made from. Only a command with the same text deletes them
+   * @param owner what the files are made from. It names the manifest
    * @param overridesMode whether an existing file also gets the permissions, or keeps its own
    * @param notes gets what the user needs to know
    */
@@ -161,26 +161,23 @@ final class SyncDirectory {
   }
 
   /**
-   * Starts a new manifest from those that have some of these files, as after a change of the
-   * command's options. Their other files may still be in use, and are left alone. Only the manifest
-   * of 0.10.0 is taken over as a whole, because it belonged to the directory's only command.
+   * Takes over the manifests that have some of these files. Two commands cannot keep the same file,
+   * so such a manifest is this command's own, from before a change of its options. One without a
+   * common file may be that of another command.
    */
   private void takeOver(Set<String> names) throws IOException {
     try (var manifests = Files.newDirectoryStream(root, MANIFEST + "*")) {
       for (Path file : manifests) {
-        if (file.toString().endsWith(".tmp") || !Files.isReadable(file)) {
+        if (file.endsWith(manifestName)
+            || file.toString().endsWith(".tmp")
+            || !Files.isReadable(file)) {
           continue;
         }
         Manifest other = Manifest.read(file);
         if (!Collections.disjoint(other.files, names)) {
-          boolean isWhole = file.endsWith(MANIFEST);
-          other.files.stream()
-              .filter(name -> isWhole || names.contains(name))
-              .forEach(managed::add);
+          managed.addAll(other.files);
           writeManifest(reloadPending || other.reloadPending);
-          if (isWhole) {
-            Files.delete(file);
-          }
+          Files.delete(file);
         }
       }
     }

@@ -90,7 +90,8 @@ final class SyncLoop {
 
   /**
    * Follows the source for ever. A failure keeps the files. It is thrown only if it suggests a
-   * mistake in the command: at the first attempt, or while there are no files to keep.
+   * mistake in the command: at the first attempt, or while there are no files to keep. Files of an
+   * earlier start also outlast a cluster that is empty or refuses the credential.
    *
    * @param isPrepared whether {@link #prepare} has returned, so that no failure is thrown
    */
@@ -109,7 +110,9 @@ final class SyncLoop {
         } while (!source.awaitChange(agent));
       } catch (CliException | MusterException | IOException e) {
         CliException failure = CliException.of(e);
-        boolean mayBeMistake = !hasStarted && (failures == 0 || installer.isUnused());
+        boolean mayBeMistake =
+            !hasStarted
+                && (installer.isUnused() || (failures == 0 && !failure.isLikeEmptyCluster()));
         if (mayBeMistake && (hasRead || !failure.isTransient())) {
           throw failure;
         }

@@ -89,7 +89,9 @@ final class TemplateSource implements SyncSource {
     try {
       rendered = render(reading);
     } catch (CliException e) {
-      if (e.isTransient() || e.hasCode(ApiClient.WRONG_CLUSTER)) {
+      // After an update from this cluster, a refusal suggests that a change names a wrong service.
+      boolean isEmptyCluster = e.isLikeEmptyCluster() && !lists.hasApplied();
+      if (e.isTransient() || e.hasCode(ApiClient.WRONG_CLUSTER) || isEmptyCluster) {
         throw e;
       }
       return Snapshot.unusable(revisions, mask.apply(String.valueOf(e.getMessage())));

@@ -16,6 +16,7 @@ import io.quarkus.test.junit.TestProfile;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.net.URI;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -198,10 +199,11 @@ class PlanSecretsTest extends CliFixture {
     }
     runWithPassword(token, cache, "echo rotated >" + token);
     runWithPassword(token, cache, "true");
-    try (Stream<Path> files = Files.list(cache)) {
-      Path json = files.filter(each -> each.toString().endsWith(".json")).findAny().orElseThrow();
-      String stored = Files.readString(json);
-      assertTrue(stored.matches("\\{\"encrypted\":\"[^\"]+\"}"), stored);
+    try (Stream<Path> files = Files.walk(cache)) {
+      Path file = files.filter(each -> each.toString().endsWith(".cache")).findAny().orElseThrow();
+      String stored = Files.readString(file, StandardCharsets.ISO_8859_1);
+      assertTrue(
+          stored.startsWith("muster-cache aes-gcm 1\n") && !stored.contains("hunter2"), stored);
     }
   }
 

@@ -8,8 +8,14 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.muster.cli.CliFixture;
 import dev.muster.cli.RunProxy;
 import dev.muster.cluster.Await;
+import dev.muster.config.ProcessNodes;
+import dev.muster.config.application.process.ProcessMark;
+import dev.muster.error.ErrorCode;
+import dev.muster.store.namespace.NamespaceNodes;
+import dev.muster.store.replicated.ReplicatedStore;
 import io.quarkus.test.junit.QuarkusTest;
 import io.restassured.RestAssured;
+import jakarta.inject.Inject;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.net.URI;
@@ -28,6 +34,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
 
 @QuarkusTest
 class RunCommandTest extends CliFixture {
@@ -47,6 +54,7 @@ class RunCommandTest extends CliFixture {
       """;
 
   private final ByteArrayOutputStream log = new ByteArrayOutputStream();
+  @Inject ReplicatedStore store;
   private RunProxy proxy;
   private CompletableFuture<Run> wrapper;
 
@@ -219,7 +227,7 @@ class RunCommandTest extends CliFixture {
   @Test
   void aStartDuringAnOutageUsesAPrivateCacheAndCatchesUp() throws IOException {
     ok(arguments("true"));
-    Path cache = directory.resolve("cache").toFile().listFiles()[0].toPath();
+    Path cache = RunCacheTest.valueFiles(directory.resolve("cache")).getFirst();
     assertEquals("rw-------", PosixFilePermissions.toString(Files.getPosixFilePermissions(cache)));
     put("web.properties", "pool=2");
     proxy.isDown = true;
@@ -230,6 +238,38 @@ class RunCommandTest extends CliFixture {
     await(1, this::passing);
     await(true, () -> reports("web.properties", "result").contains("needs-restart"));
     assertEquals(List.of("1"), starts());
+  }
+
+  @ParameterizedTest
+  @EnumSource(names = {"INVALID_TOKEN", "NOT_ALLOWED"})
+  void aRefusedStartGoesOnOnlyWithACache(ErrorCode refusal) throws IOException {
+    proxy.refusal = refusal;
+    proxy.refusedPath = "/api";
+    assertContains("Refused.", exits(1, arguments("true")).err());
+    proxy.refusedPath = null;
+    ok(arguments("true"));
+
+    proxy.refusedPath = "/api";
+    Run job = ok(arguments("--", "sh", "-c", "[ $POOL = 1 ]"));
+    assertContains("Starting with the last values that ran. Refused.", job.err());
+  }
+
+  /** Only the client's declaration has that value, so the test cannot pass by waiting. */
+  @Test
+  void aJobsProcessEndsWithIt() throws IOException {
+    ok("run", "--app=web", "--cache-dir=" + directory.resolve("cache"), "true");
+    await(
+        List.of(ProcessMark.DECLARED),
+        () ->
+            store.local().tree().children(NamespaceNodes.processes(namespace)).values().stream()
+                .map(record -> record.attributes().get(ProcessNodes.ENDED))
+                .toList());
+  }
+
+  @Test
+  void runsWithoutAUsableCacheDirectory() throws IOException {
+    Run job = ok("run", "--app=web", "--cache-dir=" + file("plain", "") + "/cache", "true");
+    assertContains("Cannot use the cache", job.err());
   }
 
   /** Runs a job, and returns its environment. */

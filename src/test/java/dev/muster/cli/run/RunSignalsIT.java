@@ -163,7 +163,8 @@ class RunSignalsIT {
             .inputReader(StandardCharsets.UTF_8)
             .lines()
             .anyMatch(line -> line.startsWith("Full thread dump")));
-    Await.until("the wrapper has seen the program start", () -> cache.toFile().list().length > 0);
+    Await.until(
+        "the wrapper has seen the program start", () -> !RunCacheTest.valueFiles(cache).isEmpty());
 
     send("KILL");
 

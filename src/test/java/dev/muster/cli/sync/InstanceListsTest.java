@@ -50,7 +50,7 @@ class InstanceListsTest {
         Muster.builder()
             .server(URI.create("http://127.0.0.1:" + server.getAddress().getPort()))
             .pollWait(Duration.ofSeconds(1))
-            .buildAgent("", false);
+            .buildAgent("", false, null);
   }
 
   @AfterEach

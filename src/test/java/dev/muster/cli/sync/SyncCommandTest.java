@@ -7,16 +7,19 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.muster.cli.CliFixture;
+import dev.muster.cli.RunProxy;
 import dev.muster.cli.api.ApiClient;
 import dev.muster.cluster.Await;
 import dev.muster.config.application.process.ProcessRecord;
 import dev.muster.config.item.Content;
+import dev.muster.error.ErrorCode;
 import dev.muster.store.replicated.ReplicatedStore;
 import io.quarkus.test.junit.QuarkusTest;
 import io.restassured.RestAssured;
 import jakarta.inject.Inject;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -136,6 +139,44 @@ class SyncCommandTest extends CliFixture {
     assertContains(
         "Updated c.txt. Deleted a.txt", ok("sync", out(), "--once", "--prefix=one/").out());
     assertEquals(Set.of(".muster-sync", "b.txt", "c.txt"), SyncDirectoryTest.names(Path.of(out())));
+  }
+
+  @Test
+  void anotherPrefixReplacesTheFilesOfTheLastOne() throws IOException {
+    put("v1/site.conf", "one");
+    put("v1/old.conf", "old");
+    put("v2/site.conf", "two");
+    ok("sync", out(), "--once", "--prefix=v1");
+    assertContains("Deleted old.conf", ok("sync", out(), "--once", "--prefix=v2").out());
+    assertEquals(Set.of(".muster-sync", "site.conf"), SyncDirectoryTest.names(Path.of(out())));
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "INVALID_TOKEN, /api, --prefix=, web.properties",
+    "UNKNOWN_NAMESPACE, /api, --app=web, application.properties",
+    "NOT_ALLOWED, /services, --template=TEMPLATE, peers"
+  })
+  void aRefusedStartGoesOnOnlyWithFiles(ErrorCode refusal, String path, String source, String name)
+      throws IOException {
+    put("web.properties", "pool=1\n");
+    String template = file("peers.qute", "{#for it in service('pay')}{it.port}{/for}");
+    try (var proxy = new RunProxy(URI.create(url()))) {
+      String from = source.replace("TEMPLATE", template);
+      String[] command = {"sync", out(), from, "--url=http://127.0.0.1:" + proxy.port(), "true"};
+      proxy.refusal = refusal;
+      proxy.refusedPath = path;
+      assertContains("Refused.", exits(1, command).err());
+
+      ok("sync", out(), from, "--once");
+      String content = read("out/" + name);
+      var err = new ByteArrayOutputStream();
+      sync = new Thread(() -> run(new ByteArrayOutputStream(), err, command));
+      sync.start();
+      Await.until("the first attempt has failed", () -> err.toString(UTF_8).contains("Refused."));
+      assertContains("Keeping the files and retrying", err.toString(UTF_8));
+      assertEquals(content, read("out/" + name));
+    }
   }
 
   @Test

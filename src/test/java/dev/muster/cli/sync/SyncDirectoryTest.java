@@ -59,10 +59,11 @@ class SyncDirectoryTest {
   void aCommandWithOtherOptionsTakesOverItsFilesAndTheirReload() throws IOException {
     openAs("before").write(Map.of("a", FILES.get("a"), "b", new byte[] {2}));
     SyncDirectory after = openAs("after");
-    assertEquals(Set.of(), after.write(FILES));
+    assertEquals(Set.of("a", "b"), after.read(FILES.keySet()).keySet(), "what a rollback restores");
     assertTrue(after.isReloadPending());
+    assertEquals(Set.of("b"), after.write(FILES));
     after.write(Map.of("a", new byte[] {3}));
-    assertEquals(Set.of(".muster-sync", "a", "b"), names(root));
+    assertEquals(Set.of(".muster-sync", "a"), names(root));
     assertEquals(after.salt(), openAs("after").salt());
   }
 

@@ -5,6 +5,7 @@ import dev.muster.client.internal.agent.Feed;
 import dev.muster.client.internal.agent.Verdict;
 import dev.muster.client.internal.cache.ResourceSnapshot;
 import dev.muster.client.internal.transport.ApiPaths;
+import dev.muster.client.internal.transport.Call;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -20,10 +21,12 @@ import org.jspecify.annotations.Nullable;
 /** Gives the {@code muster} command access to the parts of a client. */
 final class DefaultAgent implements Agent {
   private static final String PAGE_SIZE = Integer.toString(Limits.INSTANCE_PAGE_SIZE);
+  private static final long END_TIMEOUT_MILLIS = 1_000;
 
   private final Muster client;
   private final Muster.ClientContext context;
   private final FeedRequests requests;
+  private volatile boolean hasEnded;
 
   DefaultAgent(Muster client, boolean prefersLocal) {
     this.client = client;
@@ -48,7 +51,7 @@ final class DefaultAgent implements Agent {
   }
 
   @Override
-  public Feed<Effective> effective(String app, Map<String, String> parameters) {
+  public Configuration effective(String app, Map<String, String> parameters) {
     String path = "/effective/" + ApiPaths.encode(app, "");
     return new EffectiveFeed(requests, app, path(path, parameters, "labels", context.labels()));
   }
@@ -136,6 +139,11 @@ final class DefaultAgent implements Agent {
   }
 
   @Override
+  public void markEnded() {
+    hasEnded = true;
+  }
+
+  @Override
   public void close() {
     client.reports.flush();
     client
@@ -143,6 +151,22 @@ final class DefaultAgent implements Agent {
         .whenSent()
         .completeOnTimeout(null, context.closeWaitMillis(), TimeUnit.MILLISECONDS)
         .join();
+    boolean isKnown = context.calls().cluster().newestRevision(cluster()) > 0;
+    if (hasEnded && isKnown) {
+      sendEnd();
+    }
     client.close();
+  }
+
+  /** Ignores a failure, because the servers then conclude the end from the client's silence. */
+  private void sendEnd() {
+    String path = requests.path("/processes/" + ApiPaths.encode(context.clientName(), ""));
+    context
+        .calls()
+        .tryEachServer(
+            Call.write("DELETE", path, null, true),
+            Math.min(END_TIMEOUT_MILLIS, context.closeWaitMillis()))
+        .handle((response, failure) -> null)
+        .join();
   }
 }

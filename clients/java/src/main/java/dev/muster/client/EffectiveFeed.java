@@ -1,19 +1,22 @@
 package dev.muster.client;
 
+import dev.muster.client.CachedVersions.Slot;
 import dev.muster.client.EffectivePoll.Version;
+import dev.muster.client.internal.agent.Agent.Configuration;
 import dev.muster.client.internal.agent.Agent.Effective;
-import dev.muster.client.internal.agent.Feed;
 import dev.muster.client.internal.transport.ApiResponse;
 import dev.muster.client.internal.transport.Call;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /** An application's effective configuration. A read fails if a secret layer is withheld. */
-final class EffectiveFeed implements Feed<Effective> {
+final class EffectiveFeed implements Configuration {
   private final FeedRequests requests;
   private final String app;
   private final String path;
+  private final CachedVersions cache;
   private @Nullable Effective last;
   private String etag = "";
   private boolean hasStarted;
@@ -22,6 +25,7 @@ final class EffectiveFeed implements Feed<Effective> {
     this.requests = requests;
     this.app = app;
     this.path = path;
+    this.cache = new CachedVersions(requests.context().cache(), path);
   }
 
   @Override
@@ -41,10 +45,23 @@ final class EffectiveFeed implements Feed<Effective> {
               + requests.context().namespace()
               + "'.");
     }
+    cache.encryptIfSecret(version.config());
     etag = response.headers().firstValue("ETag").orElse("\"0\"");
     last = new Effective(version.raw(), version.isMarked());
     hasStarted = true;
     return last;
+  }
+
+  @Override
+  public Optional<Effective> cached() {
+    return Optional.ofNullable(cache.read(Slot.IN_USE))
+        .map(version -> new Effective(version.raw(), false));
+  }
+
+  @Override
+  public void cache(Effective version) {
+    EffectiveConfig config = EffectiveConfig.decode(version.json().content(), false);
+    cache.write(Slot.IN_USE, new Version(config, version.json(), version.isCanary()));
   }
 
   @Override

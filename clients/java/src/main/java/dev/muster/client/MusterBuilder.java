@@ -306,8 +306,10 @@ public final class MusterBuilder {
    *
    * @param allLabels replaces the labels, and is left to the servers to validate
    * @param prefersLocal whether its feeds always read without a quorum
+   * @param tokenSource the file that the token's supplier reads, if any
    */
-  public Agent buildAgent(String allLabels, boolean prefersLocal) {
+  public Agent buildAgent(String allLabels, boolean prefersLocal, @Nullable Path tokenSource) {
+    tokenFile = tokenSource;
     return new DefaultAgent(build(allLabels), prefersLocal);
   }
 

@@ -8,6 +8,7 @@ import dev.muster.client.RestartOptions;
 import dev.muster.client.internal.cache.ResourceSnapshot;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
@@ -25,6 +26,17 @@ public interface Agent extends AutoCloseable {
    * @param isCanary whether a rollout has changed it
    */
   record Effective(ResourceSnapshot json, boolean isCanary) {}
+
+  /**
+   * The feed of an effective configuration, with one version in the client's disk cache, if it has
+   * one. That version is encrypted as soon as it or a later one has a secret.
+   */
+  interface Configuration extends Feed<Effective> {
+    Optional<Effective> cached();
+
+    /** Caches a version, unless another process has cached a newer one. Logs a failure. */
+    void cache(Effective version);
+  }
 
   /** The program that Muster may restart. {@link #exit} is called once the restart is committed. */
   interface Restartable extends RestartHandler {
@@ -53,7 +65,7 @@ public interface Agent extends AutoCloseable {
    *
    * @param parameters the query's parameters other than the client's labels
    */
-  Feed<Effective> effective(String app, Map<String, String> parameters);
+  Configuration effective(String app, Map<String, String> parameters);
 
   /**
    * Follows the items below a prefix, by name. Each version comes from one state of the cluster.
@@ -94,6 +106,9 @@ public interface Agent extends AutoCloseable {
    *     the cluster could give the lock to another session
    */
   BooleanSupplier monitor(Held lock);
+
+  /** Makes {@link #close} tell the servers that the client's process has ended. */
+  void markEnded();
 
   /** Waits briefly for the reports, and closes the client. */
   @Override

@@ -50,7 +50,7 @@ public final class CacheKey {
         && Arrays.equals(file, 0, MAGIC.length, MAGIC, 0, MAGIC.length);
   }
 
-  public boolean isSameAs(CacheKey other) {
+  boolean isSameAs(CacheKey other) {
     return MessageDigest.isEqual(key, other.key);
   }
 
@@ -76,7 +76,7 @@ public final class CacheKey {
     return open(Arrays.copyOfRange(file, MAGIC.length, file.length));
   }
 
-  public byte[] seal(byte[] plain) {
+  private byte[] seal(byte[] plain) {
     byte[] nonce = new byte[NONCE_BYTES];
     new SecureRandom().nextBytes(nonce);
     try {

@@ -76,7 +76,8 @@ final class CacheKeys {
     if (plain == null) {
       throw new IOException(
           "it is damaged, or was encrypted with another credential. A cache key file"
-              + " (muster.cache-key-file) keeps the cache readable when the credential changes");
+              + " (muster.cache-key-file or --cache-key-file) keeps the cache readable when the"
+              + " credential changes");
     }
     return plain;
   }

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * tmpfs. That one never reaches the disk, and lasts as long as the pod, or until the host reboots.
  * Without a tmpfs, nothing is passed on. Thread-safe.
  */
-public final class KeyHandover {
+final class KeyHandover {
   /** Kubernetes gives each pod its own, which outlives the pod's containers. */
   static final Path TMPFS = Path.of("/dev/shm");
 
@@ -35,7 +35,7 @@ public final class KeyHandover {
    *
    * @param name includes the credential's path, so that a process with another one gets no key
    */
-  public KeyHandover(Path directory, String name) {
+  KeyHandover(Path directory, String name) {
     this(directory, name, TMPFS);
   }
 
@@ -46,7 +46,7 @@ public final class KeyHandover {
   }
 
   /** Returns the key that the last process has left, or null if none can be read. */
-  public @Nullable CacheKey receive() {
+  @Nullable CacheKey receive() {
     try {
       byte[] wrapped = CacheFiles.read(file);
       CacheKey received = wrapped == null || !hasTmpfs() ? null : userKey().unwrap(wrapped);
@@ -58,7 +58,7 @@ public final class KeyHandover {
   }
 
   /** Stores a key for the next process. Tries each key only once. */
-  public void leave(CacheKey key) throws IOException {
+  void leave(CacheKey key) throws IOException {
     CacheKey before = left;
     left = key;
     if ((before == null || !before.isSameAs(key)) && hasTmpfs()) {
