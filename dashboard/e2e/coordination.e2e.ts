@@ -75,6 +75,24 @@ test("force-releasing a lock passes it to the next waiter", async () => {
   browser.expectNoErrors();
 });
 
+test("a waiter that gets the lock while its removal is being confirmed keeps the lock", async () => {
+  await put(`locks/index/claims/${billing7.id}`, {}, billing7);
+  await put(`locks/index/claims/${billing8.id}?stay=true`, {}, billing8);
+  const browser = await env.openWindow();
+  const { page } = browser;
+  await browser.go("/ns/shop/coordination/locks/index");
+  await page.getByRole("button", { name: "Remove" }).click();
+  const dialog = page.getByRole("dialog");
+  await dialog.getByLabel("Type index to confirm").fill("index");
+  const lock = "namespaces/shop/locks/index";
+  await env.muster.call("DELETE", `${lock}/claims/${billing7.id}`, undefined, billing7.as);
+  await dialog.getByRole("button", { name: "Remove" }).click();
+
+  await dialog.getByText("no longer waits").waitFor();
+  expect(await env.muster.call("GET", lock)).toMatchObject({ holders: [{ session: billing8.id }] });
+  await env.muster.call("DELETE", `${lock}/claims/${billing8.id}`, undefined, billing8.as);
+});
+
 test("shows elections and semaphores, and saves their settings", async () => {
   const browser = await env.openWindow();
   const { page } = browser;

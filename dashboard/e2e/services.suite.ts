@@ -119,7 +119,7 @@ test("a zone without heartbeats is protected until an operator ends the protecti
   const browser = await env.openWindow();
   const { page } = browser;
   await browser.go("/ns/shop/services?tab=zones");
-  await page.getByRole("row", { name: /us-1 5 .*protected/ }).waitFor();
+  await page.getByRole("row", { name: /us-1 5 0 .*5 kept.*protected/ }).waitFor();
   await browser.checkAccessibility("services-zones");
   await page.getByRole("button", { name: "End protection of us-1" }).click();
   await page.getByLabel("Type us-1 to confirm").fill("us-1");
@@ -336,6 +336,21 @@ test("draining the last serving instance needs a confirmation, and is never call
   await register("shop", [instance("mail", 3)]);
   await page.getByText("Drained: safe to stop").waitFor();
   await warning.waitFor({ state: "detached" });
+  browser.expectNoErrors();
+});
+
+test("a long name does not hide that its service is down, on a phone", async () => {
+  const service = "a-service-whose-name-is-far-wider-than-the-screen-of-a-phone";
+  await register("shop", [instance(service, 1, { weight: 0 })]);
+  const browser = await env.openWindow();
+  const { page } = browser;
+  await page.setViewportSize({ width: 375, height: 700 });
+  await browser.go("/ns/shop/services?search=wider&failing=true");
+  const cell = page.getByRole("cell", { name: service });
+  const label = await cell.getByText("down", { exact: true }).boundingBox();
+  const room = await cell.boundingBox();
+  expect(label && room && label.x + label.width <= room.x + room.width).toBe(true);
+  await env.muster.call("DELETE", `namespaces/shop/services/${service}/instances/${service}-1`);
   browser.expectNoErrors();
 });
 

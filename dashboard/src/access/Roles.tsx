@@ -80,8 +80,10 @@ export function Roles() {
           title={`Delete role ${dialog.role.name}?`}
           name={dialog.role.name}
           action="Delete"
-          onConfirm={async () => {
-            await deleteRole(dialog.role.name);
+          revision={roles.data?.find(({ name }) => name === dialog.role.name)?.revision}
+changesSince={() => "The role was edited or replaced."}
+onConfirm={async (revision) => {
+await deleteRole(dialog.role.name, revision);
             notify(`Role ${dialog.role.name} deleted`);
           }}
           onClose={close}

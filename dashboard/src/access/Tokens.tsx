@@ -60,8 +60,10 @@ export function Tokens() {
           title={`Delete token ${deleting}?`}
           name={deleting}
           action="Delete"
-          onConfirm={async () => {
-            await deleteToken(deleting);
+          revision={tokens.data?.find(({ name }) => name === deleting)?.revision}
+changesSince={() => "The token was used or replaced."}
+onConfirm={async (revision) => {
+await deleteToken(deleting, revision);
             notify(`Token ${deleting} deleted`);
           }}
           onClose={() => setDeleting(undefined)}

@@ -66,8 +66,10 @@ export function Users() {
           title={`Delete user ${dialog.user.name}?`}
           name={dialog.user.name}
           action="Delete"
-          onConfirm={async () => {
-            await deleteUser(dialog.user.name);
+          revision={users.data?.find(({ name }) => name === dialog.user.name)?.revision}
+changesSince={() => "The user has signed in, or was edited or replaced."}
+onConfirm={async (revision) => {
+await deleteUser(dialog.user.name, revision);
             notify(`User ${dialog.user.name} deleted`);
           }}
           onClose={close}

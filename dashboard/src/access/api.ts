@@ -41,8 +41,8 @@ export async function createToken(body: Schemas["TokenBody"]) {
   return (await call("POST", "access/tokens", { body })).data;
 }
 
-export function deleteToken(name: string) {
-  return call("DELETE", "access/tokens/{token}", { path: { token: name } });
+export function deleteToken(name: string, ifRevision: number) {
+  return call("DELETE", "access/tokens/{token}", { path: { token: name }, ifRevision });
 }
 
 export function getUser(name: string) {
@@ -56,8 +56,8 @@ export async function saveUser(name: string, revision: number, body: Schemas["Us
   ).data;
 }
 
-export function deleteUser(name: string) {
-  return call("DELETE", "access/users/{user}", { path: { user: name } });
+export function deleteUser(name: string, ifRevision: number) {
+  return call("DELETE", "access/users/{user}", { path: { user: name }, ifRevision });
 }
 
 export function changePassword(body: Schemas["PasswordBody"]) {
@@ -73,8 +73,8 @@ export function saveRole(name: string, revision: number, body: Schemas["RoleBody
   return call("PUT", "access/roles/{role}", { path: { role: name }, body, ifRevision: revision });
 }
 
-export function deleteRole(name: string) {
-  return call("DELETE", "access/roles/{role}", { path: { role: name } });
+export function deleteRole(name: string, ifRevision: number) {
+  return call("DELETE", "access/roles/{role}", { path: { role: name }, ifRevision });
 }
 
 /** Checks a permission for a token or user, or for the current user if both are empty. */

@@ -77,9 +77,6 @@ export function quorumOf(status: ClusterStatus): Quorum {
   };
 }
 
-/** A node that lags by more log entries than this is reported as behind. */
-export const LAG_MAX = 1_000;
-
 export interface Lag {
   /** The largest lag in log entries. Absent if no member reported its lag. */
   readonly max?: number;

@@ -33,7 +33,8 @@ async function readInstances(
   name: ServiceName,
   where: string,
   regions: Regions,
-  signal: AbortSignal,
+health: "passing" | undefined,
+signal: AbortSignal,
 ): Promise<Instances> {
   const instances: Instance[] = [];
   let cursor: string | undefined;
@@ -41,7 +42,7 @@ async function readInstances(
   do {
     const list = await get("namespaces/{namespace}/services/{service}/instances", {
       path: name,
-      query: { where, regions, limit: 1000, cursor },
+      query: { where, regions, health, limit: 1000, cursor },
       signal,
     });
     const page = formWith("instances", list);
@@ -52,10 +53,10 @@ async function readInstances(
   return { instances, complete: cursor === undefined, protected: protection };
 }
 
-export function instancesQuery(name: ServiceName, where: string, regions: Regions = "own") {
+export function instancesQuery(name: ServiceName, where: string, regions: Regions = "own", health?: "passing") {
   return queryOptions({
-    queryKey: serviceKey(name, "instances", where, regions),
-    queryFn: ({ signal }) => readInstances(name, where, regions, signal),
+    queryKey: serviceKey(name, "instances", where, regions, health ?? ""),
+    queryFn: ({ signal }) => readInstances(name, where, regions, health, signal),
     meta: { watches: [`/services/${name.namespace}/${name.service}`] },
   });
 }

@@ -13,3 +13,9 @@ export function useProblems() {
     staleTime: 0,
   });
 }
+
+/** Returns whether the server lists a problem of this kind, with this subject if one is given. */
+export function useHasProblem(kind: string, subject?: string): boolean {
+  const problems = useProblems().data?.problems ?? [];
+  return problems.some((each) => each.kind === kind && (subject ?? each.subject) === each.subject);
+}

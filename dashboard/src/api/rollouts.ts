@@ -4,16 +4,41 @@ import { ApiProblem, getAll, type Schemas } from "./http";
 export type RolloutSummary = Schemas["RolloutSummary"];
 
 const ROLLOUTS_MAX = 10_000;
+const ATTEMPTS_MAX = 3;
 
 /** The prefix of the keys of all queries about a namespace's rollouts. */
 export function rolloutsKey(namespace: string) {
   return ["configs", "rollouts", namespace] as const;
 }
 
-export async function getRollouts(namespace: string, signal?: AbortSignal) {
+async function getRollouts(namespace: string, signal?: AbortSignal) {
   const options = { path: { namespace }, signal, max: ROLLOUTS_MAX };
   const found = await getAll("namespaces/{namespace}/rollouts", "rollouts", options);
   return new Map(found.entries.map((rollout) => [rollout.name, rollout]));
+}
+
+/**
+ * Ends a rollout if it still has the content that the user saw and, for a publication, the state. A
+ * step changes the rollout's ETag too, so the request carries the latest one that has both.
+ */
+export async function writeIfUnchanged<T>(
+  namespace: string,
+  seen: RolloutSummary,
+  outcome: "published" | "aborted",
+  write: (ifRevision: number) => Promise<T>,
+): Promise<T> {
+  for (let attempt = 1; ; attempt++) {
+    const now = (await getRollouts(namespace)).get(seen.name);
+    if (now?.revision !== seen.revision || (outcome === "published" && now.state !== seen.state)) {
+      throw new ApiProblem(412, "", `Nothing was ${outcome}, because the canary was replaced or its state has changed. Close this dialog and check it again.`);
+    }
+    try {
+      return await write(now.version);
+    } catch (problem) {
+      const hasMoved = problem instanceof ApiProblem && problem.status === 412;
+      if (!hasMoved || attempt === ATTEMPTS_MAX) throw problem;
+    }
+  }
 }
 
 /** Returns the rollouts of a namespace by item name, or undefined while they load. */

@@ -27,7 +27,7 @@ export function ApplicationPage() {
   const name = useRouteName("ns/:namespace/applications");
   const query = useApplication(namespace, name);
   const found = query.data;
-  const unhealthy = found?.processes.filter(({ health }) => health === "critical").length ?? 0;
+  const unhealthy = found?.counts.unhealthy ?? 0;
   return (
     <Screen
       title={name}

@@ -45,6 +45,7 @@ function Rollout({
   const { can } = usePermissions();
   const own = items.filter((item) => can("publish", resourceIn(namespace, "configs", item)));
   const mayPublish = own.length === items.length;
+const ownPart = useRollouts(namespace)?.get(own[0] ?? "");
   const status = rolloutStatus(rollout);
   const detail = useQuery({
     queryKey: [...requestsKey(namespace), String(request)],
@@ -79,10 +80,10 @@ function Rollout({
         <p role="status" className="muster-message">
           {explain(rollout, status, application)}
         </p>{" "}
-        {own[0] !== undefined && (
+        {ownPart && (
           <RolloutActions
             namespace={namespace}
-            rollout={mayPublish ? rollout : { ...rollout, name: own[0] }}
+            rollout={mayPublish ? rollout : ownPart}
             onlyAbort={!mayPublish}
             canCorrect={detail !== undefined && !isFromSource(detail.request)}
           />

@@ -2,6 +2,7 @@ import { useInfiniteQuery, useQuery } from "@tanstack/react-query";
 import { ApiProblem, get, type Schemas } from "../api/http";
 import { pollEvery } from "../api/queries";
 import { applicationAddress } from "../ui/addresses";
+import { processName } from "../ui/processName";
 
 export type Application = Schemas["ApplicationDetail"];
 export type Process = Schemas["ApplicationProcess"];
@@ -102,8 +103,8 @@ export function changeAddress(namespace: string, app: string, change: Change): s
   return `${applicationAddress(namespace, app, "timeline")}&change=${revisionOf(change)}`;
 }
 
-export function nameOf({ instance, client }: Process): string {
-  return instance ?? client ?? "";
+export function nameOf(process: Process): string {
+ return processName(process) ?? "";
 }
 
 export function keyOf({ client, service, instance }: Process): string {

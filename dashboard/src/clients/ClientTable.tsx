@@ -6,6 +6,7 @@ import { formatDuration } from "../ui/time";
 import { useUrlState } from "../ui/useUrlState";
 import type { Client } from "./api";
 import { WatchTable } from "./WatchTable";
+import { processName } from "../ui/processName";
 
 function keyOf(client: Client): string {
   return client.client ?? `${client.address} ${client.agent} ${client.protocol}`;
@@ -47,7 +48,7 @@ export function ClientTable({ clients }: { clients: readonly Client[] }) {
                 />
               )}
               <Td modifier="breakWord">
-                {client.client ?? <span className="muster-subtle">unnamed</span>}
+                {processName(client) ?? <span className="muster-subtle">unnamed</span>}
                 {client.client === undefined && (
                   <span className="clients-narrow"> {client.address}</span>
                 )}
@@ -63,7 +64,9 @@ export function ClientTable({ clients }: { clients: readonly Client[] }) {
               </Td>
               <Td>{client.follows > 0 && formatNumber(client.follows)}</Td>
               <Td>
-                {client.behind > 0 ? (
+                {client.rejected.length > 0 ? (
+<Label isCompact color="red" title={client.rejected.join(", ")}>rejected</Label>
+) : client.behind > 0 ? (
                   <Label isCompact color="orange">
                     {formatNumber(client.behind)} outdated
                   </Label>
@@ -80,7 +83,7 @@ export function ClientTable({ clients }: { clients: readonly Client[] }) {
               <Tr isExpanded>
                 <Td colSpan={9} noPadding>
                   <ExpandableRowContent>
-                    <WatchTable watches={client.some} />
+                    <WatchTable watches={client.some} rejected={client.rejected} />
                     {client.follows > client.some.length && (
                       <p className="muster-subtle">
                         And {formatCount(client.follows - client.some.length, "more", "more")}.

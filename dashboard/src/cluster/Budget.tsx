@@ -5,13 +5,15 @@ import { Allowed } from "../ui/Allowed";
 import { formatBytes } from "../ui/numbers";
 import { useSettings } from "./api";
 import { SetBudget } from "./SetBudget";
+import { useHasProblem } from "../api/problems";
 
-const WARNING_RATIO = 0.8;
+
 
 /** Shows how much of the data budget, the cluster-wide storage quota, is used. */
 export function Budget({ status }: { status: ClusterStatus }) {
   const [isEditing, setEditing] = useState(false);
   const settings = useSettings();
+const isNearLimit = useHasProblem("data-near-limit");
   const used = status.dataBytes / status.dataCapacityBytes;
   return (
     <section>
@@ -34,7 +36,7 @@ export function Budget({ status }: { status: ClusterStatus }) {
         value={Math.min(100, used * 100)}
         label={`${(used * 100).toFixed(used < 0.1 ? 1 : 0)}%`}
         aria-labelledby="budget"
-        {...(used > WARNING_RATIO && { variant: ProgressVariant.warning })}
+        {...(isNearLimit && { variant: ProgressVariant.warning })}
       />
       <p className="muster-subtle">
         {formatBytes(status.dataBytes)} of {formatBytes(status.dataCapacityBytes)} used. At the

@@ -1,7 +1,7 @@
 import { Button, Label } from "@patternfly/react-core";
 import { Table, Tbody, Td, Th, Thead, Tr } from "@patternfly/react-table";
 import { useState, type ComponentType } from "react";
-import { LAG_MAX, type ClusterStatus, type NodeStatus } from "../api/cluster";
+import { type ClusterStatus, type NodeStatus } from "../api/cluster";
 import { useCan } from "../api/permissions";
 import { Allowed } from "../ui/Allowed";
 import { formatBytes, formatCount, formatNumber } from "../ui/numbers";
@@ -13,6 +13,7 @@ import {
   TransferLeadership,
   type MemberDialogProps,
 } from "./MemberDialogs";
+import { useHasProblem } from "../api/problems";
 
 type Dialog = ComponentType<MemberDialogProps>;
 type Member = ClusterStatus["members"][number];
@@ -130,7 +131,7 @@ function NodeCells({ node }: { node: NodeStatus }) {
     <>
       <Td dataLabel="Lag">
         <span>
-          <Lag lag={node.lag} />
+          <Lag node={node} />
         </span>
       </Td>
       <Td dataLabel="Applied">{formatNumber(node.appliedPosition)}</Td>
@@ -153,9 +154,10 @@ function NodeCells({ node }: { node: NodeStatus }) {
   );
 }
 
-function Lag({ lag }: { lag: number | undefined }) {
+function Lag({ node: { name, lag } }: { node: NodeStatus }) {
+const isLagging = useHasProblem("member-lagging", name);
   if (lag === undefined) return <span className="muster-subtle">unknown</span>;
   if (lag === 0) return "in sync";
   const text = formatCount(lag, "entry", "entries");
-  return lag > LAG_MAX ? <Label color="orange">{text}</Label> : text;
+  return isLagging ? <Label color="orange">{text}</Label> : text;
 }

@@ -35,7 +35,7 @@ export function RolloutState({
 }
 
 /** Returns the client names and addresses that receive the canary regardless of the percentage. */
-export function explicitTargets({ clients, addresses }: RolloutSummary): readonly string[] {
+function explicitTargets({ clients, addresses }: RolloutSummary): readonly string[] {
   return [...clients, ...addresses];
 }
 

@@ -59,8 +59,10 @@ export function BarrierPage(primitive: PrimitiveId) {
           title={`Lift ${primitive.name}?`}
           name={primitive.name}
           action="Lift"
-          onConfirm={async () => {
-            await call("DELETE", BARRIER, { path });
+          revision={barrier.data?.revision}
+changesSince={() => "It was lifted, and has been raised again."}
+onConfirm={async (ifRevision) => {
+await call("DELETE", BARRIER, { path, ifRevision });
             notify(`Barrier ${primitive.name} lifted`);
           }}
           onClose={() => setLifting(false)}

@@ -83,7 +83,7 @@ export function forceRelease(
 ): Promise<unknown> {
   return call("DELETE", CLAIM_ROUTES[kind], {
     path: { ...syncPath(primitive), session: claim.session },
-    // The fencing token keeps this from releasing a newer claim of the same session.
-    query: { force: true, author, message, token: claim.token },
+    // The token keeps this from releasing a newer hold of the session. A waiter's is 0.
+    query: { force: true, author, message, token: claim.token ?? 0 },
   });
 }

@@ -145,7 +145,8 @@ function DeleteDialog({
   const { name, status } = bridge;
   const id = useId();
   const [force, setForce] = useState(false);
-  const remove = useDeleteBridge(namespace, name);
+  const [seen] = useState(bridge);
+const remove = useDeleteBridge(namespace, seen);
   return (
     <FormDialog
       title={`Delete bridge ${name}?`}

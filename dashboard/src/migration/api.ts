@@ -70,8 +70,8 @@ export function useCreateBridge(namespace: string) {
   );
 }
 
-export function useDeleteBridge(namespace: string, name: string) {
+export function useDeleteBridge(namespace: string, { name, revision }: Bridge) {
   return useBridgeWrite(namespace, (force: boolean) =>
-    call("DELETE", BRIDGE, { path: { namespace, bridge: name }, query: { force } }),
+    call("DELETE", BRIDGE, { path: { namespace, bridge: name }, query: { force }, ifRevision: revision }),
   );
 }

@@ -1,4 +1,4 @@
-import { LAG_MAX, lagOf, quorumOf, type ClusterStatus } from "../api/cluster";
+import { lagOf, quorumOf, type ClusterStatus } from "../api/cluster";
 import { rates, total, useMetrics, type Metrics } from "../api/metrics";
 import { Stat } from "../ui/Stat";
 import { formatCount, formatList, formatNumber } from "../ui/numbers";
@@ -79,7 +79,7 @@ function describeLag(status: ClusterStatus): { value: string; note: string } {
       note: status.leader === null ? "no leader" : "leader not responding",
     };
   }
-  const value = max <= LAG_MAX ? "none" : formatNumber(max);
+  const value = max === 0 ? "none" : formatNumber(max);
   if (unknown.length > 0) return { value, note: `no data from ${formatList(unknown)}` };
   return {
     value,

@@ -26,7 +26,8 @@ export function BeginMaintenance({
   const isPreviewed = previewed === address.trim() && !preview.isPending;
   const impact = isPreviewed ? preview.data : undefined;
   const starting = useMutation({
-    mutationFn: () => beginMaintenance(address.trim(), reason.trim()),
+    mutationFn: () => beginMaintenance(address.trim(), { reason: reason.trim(), expectedWarnings: impact && (impact.warnings ?? []) }),
+onError: () => void preview.refetch(),
     onSuccess: (result) => {
       notify(
         `Maintenance started on ${address.trim()} (${formatCount(result.instances, "instance")})`,

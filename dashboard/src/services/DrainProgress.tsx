@@ -5,7 +5,7 @@ import { useDrain, type Drain, type Subscribers } from "./api";
 import type { ServiceName } from "../api/instances";
 import { SubscriberName } from "./SubscriberName";
 import { subscriberKey } from "./traffic";
-import { useServingIds } from "./useServingIds";
+
 
 const SHOWN_MAX = 20;
 
@@ -15,12 +15,11 @@ const SHOWN_MAX = 20;
  */
 export function DrainProgress({ name, id }: { name: ServiceName; id: string }) {
   const query = useDrain(name, id);
-  const hasOthers = useServingIds(name)?.some((each) => each !== id);
-  if (hasOthers === undefined) return null;
+  
   return (
     <Loaded query={query}>
       {({ drain, all }) =>
-        drain.draining ? <Confirmations drain={drain} all={all} hasOthers={hasOthers} /> : null
+        drain.draining ? <Confirmations drain={drain} all={all}  /> : null
       }
     </Loaded>
   );
@@ -28,12 +27,10 @@ export function DrainProgress({ name, id }: { name: ServiceName; id: string }) {
 
 function Confirmations({
   drain,
-  all,
-  hasOthers,
-}: {
+  all }: {
   drain: Drain;
   all: Subscribers;
-  hasOthers: boolean;
+  
 }) {
   const missing = drain.unconfirmedTotal ?? 0;
   const unconfirmed = drain.unconfirmed ?? [];
@@ -41,12 +38,13 @@ function Confirmations({
   const readers = unconfirmed.filter(({ kind }) => kind === "read").length;
   const total = Math.max(all.total + readers, missing);
   if (drain.drained) {
+const isSafe = drain.warnings === undefined;
     return (
       <Alert
         component="p"
         isInline
-        variant={hasOthers ? "success" : "warning"}
-        title={hasOthers ? "Drained: safe to stop" : "Drained, but no other instance serves"}
+        variant={isSafe ? "success" : "warning"}
+        title={isSafe ? "Drained: safe to stop" : "Drained, but no other instance serves"}
       >
         {total === 0
           ? "This service has no subscribers, and no recent reader has the instance."

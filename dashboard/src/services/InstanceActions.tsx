@@ -6,12 +6,13 @@ import { ConfirmByName } from "../ui/ConfirmByName";
 import { FormDialog } from "../ui/FormDialog";
 import { notify } from "../ui/notices";
 import { formatCount } from "../ui/numbers";
-import { endMaintenance, INSTANCE, useCanOnService, type InstanceDetail } from "./api";
+import { endMaintenance, INSTANCE, useCanOnService, useIsLastServing, type InstanceDetail } from "./api";
 import type { ServiceName } from "../api/instances";
 import { BeginMaintenance } from "./BeginMaintenance";
 import { describeUndrained } from "./traffic";
 import { useAction } from "./useAction";
-import { useServingIds } from "./useServingIds";
+import { showWarnings } from "../ui/warnings";
+
 
 /** The drain, maintenance and deregister actions of an instance. */
 export function InstanceActions({
@@ -30,11 +31,11 @@ export function InstanceActions({
     instance.session === undefined ? {} : { "Muster-Lease-Session": instance.session };
   const [maintaining, setMaintaining] = useState(false);
   const [removing, setRemoving] = useState(false);
-  const [confirmingDrain, setConfirmingDrain] = useState(false);
-  const serving = useServingIds(name);
-  const isLast = serving?.length === 1 && serving[0] === id;
+  /** The instance as it was when the question was asked. */
+const [confirming, setConfirming] = useState<InstanceDetail>();
+const isLast = useIsLastServing(name, id);
   const drain = useAction(async (method: "PUT" | "DELETE") => {
-    await call(method, `${INSTANCE}/drain`, { path, headers });
+    showWarnings((await call(method, `${INSTANCE}/drain`, { path, headers, ifRevision: confirming?.revision })).data);
     if (method === "PUT") return `Draining ${id}`;
     // The drain is undone even if this read fails.
     const after = get(INSTANCE, { path, query: { consistency: "linearizable" } });
@@ -54,10 +55,10 @@ export function InstanceActions({
           size="sm"
           variant={draining ? "secondary" : "primary"}
           isLoading={drain.isPending}
-          isDisabled={drain.isPending || (!draining && serving === undefined)}
+          isDisabled={drain.isPending || (!draining && isLast === undefined)}
           onClick={() =>
             isLast && !draining
-              ? setConfirmingDrain(true)
+              ? setConfirming(instance)
               : drain.mutate(draining ? "DELETE" : "PUT")
           }
         >
@@ -84,16 +85,14 @@ export function InstanceActions({
           Deregister
         </Button>
       )}
-      {confirmingDrain && (
+      {confirming && (
         <FormDialog
           title="Drain the last serving instance?"
           action="Drain anyway"
           isDanger
-          onSubmit={() => {
-            setConfirmingDrain(false);
-            drain.mutate("PUT");
-          }}
-          onClose={() => setConfirmingDrain(false)}
+          mutation={{ isPending: drain.isPending, error: null }}
+onSubmit={() => drain.mutate("PUT", { onSettled: () => setConfirming(undefined) })}
+          onClose={() => setConfirming(undefined)}
         >
           <p>
             {id} is the only instance of {name.service} that serves traffic. Callers will find no

@@ -52,7 +52,7 @@ export function ProtectedAlert({
   protection: Protection;
   canEnd: boolean;
 }) {
-  const [ending, setEnding] = useState(false);
+  const [ending, setEnding] = useState<Protection>();
   return (
     <>
       <Alert
@@ -62,7 +62,7 @@ export function ProtectedAlert({
         title={`Protected: ${formatNumber(protection.lost)} of ${formatNumber(protection.of)} instances stopped sending heartbeats`}
         actionLinks={
           canEnd && (
-            <Button variant="link" isInline onClick={() => setEnding(true)}>
+            <Button variant="link" isInline onClick={() => setEnding(protection)}>
               End protection
             </Button>
           )
@@ -76,8 +76,8 @@ export function ProtectedAlert({
         <EndProtection
           kind="service"
           name={name.service}
-          onConfirm={() => call("DELETE", `${SERVICE}/protection`, { path: name })}
-          onClose={() => setEnding(false)}
+          onConfirm={() => call("DELETE", `${SERVICE}/protection`, { path: name, query: { sinceMillis: ending.sinceMillis } })}
+          onClose={() => setEnding(undefined)}
         />
       )}
     </>

@@ -41,18 +41,13 @@ export function ServiceList({ namespace }: { namespace: string }) {
   );
 }
 
-/** Mirrors the API's `failing` filter. */
-function isFailing({ status, unhealthy = 0, ...service }: ServiceSummary): boolean {
-  return COLORS[status] !== undefined || unhealthy > 0 || service.protected !== undefined;
-}
-
 function ServiceTable({ namespace, rows }: { namespace: string; rows: readonly ServiceSummary[] }) {
   const [search, setSearch] = useUrlState("search");
   const [failing, setFailing] = useUrlState("failing");
   const needle = useDeferredValue(search.trim().toLowerCase());
-  const failures = useMemo(() => rows.filter(isFailing), [rows]);
+  const failures = useServices(namespace, true).data;
   const shown = useMemo(
-    () => (failing ? failures : rows).filter(({ name }) => name.toLowerCase().includes(needle)),
+    () => (failing ? (failures ?? []) : rows).filter(({ name }) => name.toLowerCase().includes(needle)),
     [rows, failures, failing, needle],
   );
   const columns = useMemo(() => columnsOf(namespace), [namespace]);
@@ -61,7 +56,7 @@ function ServiceTable({ namespace, rows }: { namespace: string; rows: readonly S
       <div className="muster-bar services-filters">
         <SearchField label="Filter services" value={search} onChange={setSearch} />
         <Switch
-          label={`Unhealthy only (${formatNumber(failures.length)})`}
+          label={`Unhealthy only (${failures ? formatNumber(failures.length) : "…"})`}
           isChecked={failing !== ""}
           onChange={(_, on) => setFailing(on ? "true" : "")}
         />
@@ -81,7 +76,7 @@ function ServiceTable({ namespace, rows }: { namespace: string; rows: readonly S
         />
       ) : (
         <p className="services-empty">
-          {failing && needle === "" ? "No unhealthy services." : "No matching services."}
+          {failing && failures && needle === "" ? "No unhealthy services." : "No matching services."}
         </p>
       )}
     </>
@@ -105,15 +100,15 @@ function columnsOf(namespace: string): readonly Column<ServiceSummary>[] {
       name: "Service",
       width: "minmax(8rem, 1.5fr)",
       cell: (service) => (
-        <>
-          <Link to={serviceAddress(namespace, service.name)}>{service.name}</Link>{" "}
+        <span className="services-name">
+<Link to={serviceAddress(namespace, service.name)} title={service.name}>{service.name}</Link>{" "}
           <StatusLabel status={service.status} />
           {service.protected && (
             <Label isCompact color="orange">
               protected
             </Label>
-          )}
-        </>
+)}
+</span>
       ),
     },
     {

@@ -1,11 +1,12 @@
 import type { Subscriber } from "./api";
+import { processName } from "../ui/processName";
 
-/** Shows a subscriber's client name, or its address if it has none. */
+/** Shows the name of a subscriber's process, or its address if it has none. */
 export function SubscriberName({ subscriber }: { subscriber: Subscriber }) {
-  const { client, address, userAgent, kind, node } = subscriber;
+  const { address, userAgent, kind, node } = subscriber;
   return (
     <span title={`${kind} from ${address}, ${userAgent || "no user agent"}, on ${node}`}>
-      {client ?? `${address} ${userAgent}`}
+      {processName(subscriber) ?? `${address} ${userAgent}`}
     </span>
   );
 }

@@ -15,7 +15,7 @@ import {
 import { useInstances, type Instance, type ServiceName } from "../api/instances";
 import { SaveBar, useDraft } from "./draft";
 import { TrafficSplit } from "./TrafficSplit";
-import { countFirstMatches, distinct, isListed, trafficFractions, type Traffic } from "./traffic";
+import { countFirstMatches, distinct, trafficFractions, type Traffic } from "./traffic";
 import { WeightTable } from "./WeightTable";
 
 const WEIGHTS_MAX = 16;
@@ -48,7 +48,7 @@ function Editor({
   const saving = useSaveSettings(name, `${SERVICE}/weights`);
   const canWrite = useCanOnService("write", name);
   const weights = draft.value;
-  const traffic = useTraffic(name, weights, stored.weights, instances);
+  const traffic = useTraffic(name, weights, stored.weights);
   const versions = distinct(instances, ({ version }) => version ?? []);
 
   if (weights.length === 0 && !draft.edited) {
@@ -136,20 +136,17 @@ function useTraffic(
   name: ServiceName,
   weights: readonly Weight[],
   stored: readonly Weight[],
-  instances: readonly Instance[],
 ): Traffic {
-  const selectors = [...new Set([...weights, ...stored].map(({ where }) => where))].filter(Boolean);
+  // The empty selector matches every instance.
+  const selectors = [...new Set(["", ...[...weights, ...stored].map(({ where }) => where)])];
   const queries = useSelectorMatches(name, selectors);
+  const instances = queries[0]?.data ?? [];
   const matchedIds = (where: string) =>
-    new Set(
-      (queries[selectors.indexOf(where)]?.data?.instances ?? [])
-        .filter(isListed)
-        .map(({ id }) => id),
-    );
+    new Set(where === "" ? [] : queries[selectors.indexOf(where)]?.data?.map(({ id }) => id));
   const matches = weights.map(({ where }) => matchedIds(where));
   const counts = countFirstMatches(matches);
   const others = instances.filter(
-    (each) => isListed(each) && !matches.some((ids) => ids.has(each.id)),
+    (each) => !matches.some((ids) => ids.has(each.id)),
   );
   // The API does not return an instance's registered weight while a stored selector overrides it.
   const overridden = stored.map(({ where }) => matchedIds(where));
@@ -163,7 +160,7 @@ function useTraffic(
     others: others.length,
     takesAllOut:
       isKnown &&
-      instances.some(isListed) &&
+      instances.length > 0 &&
       queries.every(({ data }) => data !== undefined) &&
       parts.every((part) => part === 0),
   };

@@ -13,7 +13,7 @@ import { EndProtection } from "./Protected";
 
 /** Lists the zones of the instances in all namespaces. */
 export function Zones({ zones }: { zones: UseQueryResult<readonly Zone[]> }) {
-  const [ending, setEnding] = useState<string>();
+  const [ending, setEnding] = useState<Zone>();
   const canManage = useCan("admin", "/zones");
   return (
     <Loaded query={zones}>
@@ -52,7 +52,7 @@ export function Zones({ zones }: { zones: UseQueryResult<readonly Zone[]> }) {
                       {zone.kept > 0 && (
                         <span className="muster-subtle">
                           {" "}
-                          ({formatNumber(zone.kept)} without heartbeats)
+                          (and {formatNumber(zone.kept)} kept without heartbeats)
                         </span>
                       )}
                     </Td>
@@ -74,7 +74,7 @@ export function Zones({ zones }: { zones: UseQueryResult<readonly Zone[]> }) {
                         <Button
                           variant="secondary"
                           size="sm"
-                          onClick={() => setEnding(zone.zone)}
+                          onClick={() => setEnding(zone)}
                           aria-label={`End protection of ${zone.zone}`}
                         >
                           End protection
@@ -88,9 +88,9 @@ export function Zones({ zones }: { zones: UseQueryResult<readonly Zone[]> }) {
             {ending !== undefined && (
               <EndProtection
                 kind="zone"
-                name={ending}
+                name={ending.zone}
                 onConfirm={() =>
-                  call("DELETE", "zones/{zone}/protection", { path: { zone: ending } })
+                  call("DELETE", "zones/{zone}/protection", { path: { zone: ending.zone }, query: { sinceMillis: ending.protected?.sinceMillis } })
                 }
                 onClose={() => setEnding(undefined)}
               />

@@ -2,7 +2,7 @@ import { useMutation, useQueries, useQuery, useQueryClient } from "@tanstack/rea
 import { call, get, getAll, type ApiProblem, type Schemas } from "../api/http";
 import { resourceIn, useCan, type Verb } from "../api/permissions";
 import { pollEvery } from "../api/queries";
-import { serviceKey, instancesQuery, type ServiceName } from "../api/instances";
+import { serviceKey, instancesQuery, type Instances, type ServiceName } from "../api/instances";
 
 export type ServiceSummary = Schemas["ServiceSummary"];
 export type Settings = Schemas["Service"];
@@ -38,11 +38,12 @@ export function useHistory(name: ServiceName, instance = "") {
   });
 }
 
-export function useServices(namespace: string) {
-  return useQuery({
-    queryKey: ["services", namespace],
+/** Lists all services of a namespace, or those that the server finds failing. */
+export function useServices(namespace: string, failing?: true) {
+ return useQuery({
+queryKey: ["services", namespace, { failing }],
     queryFn: async ({ signal }) => {
-      const options = { path: { namespace }, signal, max: SERVICES_MAX };
+      const options = { path: { namespace }, query: { failing }, signal, max: SERVICES_MAX };
       return (await getAll("namespaces/{namespace}/services", "services", options)).entries;
     },
     meta: { watches: [`/services/${namespace}`] },
@@ -79,9 +80,15 @@ export function useSaveSettings(
   });
 }
 
-/** Lists the matching instances for each selector. */
+/**
+ * Lists, for each selector, the matching instances that serve unless their weight is 0. These are
+ * the ones that the server lists as passing and does not mark as kept.
+ */
 export function useSelectorMatches(name: ServiceName, selectors: readonly string[]) {
-  return useQueries({ queries: selectors.map((where) => instancesQuery(name, where)) });
+  return useQueries({ queries: selectors.map((where) => ({
+    ...instancesQuery(name, where, "own", "passing"),
+    select: ({ instances }: Instances) => instances.filter(({ kept }) => !kept),
+  })) });
 }
 
 /** Fetches an instance with its health details. */
@@ -106,6 +113,16 @@ export function useSubscribers(name: ServiceName) {
     refetchInterval: pollEvery(POLL_MILLIS),
     staleTime: 0,
   });
+}
+
+/** Returns whether no other instance of the service serves, or undefined while that is unknown. */
+export function useIsLastServing(name: ServiceName, id: string): boolean | undefined {
+  return useQuery({
+    queryKey: serviceKey(name, "last", id),
+    queryFn: async ({ signal }) =>
+      (await get(`${INSTANCE}/drain`, { path: { ...name, id }, signal })).lastServing === true,
+    meta: { watches: [`/services/${name.namespace}/${name.service}`] },
+  }).data;
 }
 
 /** Polls which subscribers have confirmed a drain, even after the drain completes. */
@@ -155,8 +172,8 @@ export function useMaintenancePreview(address: string) {
   });
 }
 
-export async function beginMaintenance(address: string, reason: string) {
-  return (await call("PUT", "hosts/{address}/maintenance", { path: { address }, body: { reason } }))
+export async function beginMaintenance(address: string, body: Schemas["Maintenance"]) {
+  return (await call("PUT", "hosts/{address}/maintenance", { path: { address }, body }))
     .data;
 }
 

@@ -1,34 +1,15 @@
 import { expect, test } from "vitest";
 import {
   countFirstMatches,
-  isListed,
-  servingIds,
+  
   trafficFractions,
   weightsForPercent,
 } from "./traffic";
-import { statusOf, type Instance } from "../api/instances";
+import { statusOf} from "../api/instances";
 
 test("draining and maintenance take precedence over health", () => {
   expect(statusOf({ health: "passing", draining: true })).toBe("draining");
   expect(statusOf({ health: "critical", draining: true, maintenance: "disk" })).toBe("maintenance");
-});
-
-const INSTANCES = [
-  { id: "serving", traffic: { result: "serving" } },
-  { id: "kept", health: "critical", kept: true, traffic: { result: "kept" } },
-  { id: "warning", health: "warning", traffic: { result: "warning" } },
-  { id: "offline", traffic: { result: "out", reason: "offline" } },
-  { id: "weightless", traffic: { result: "out", reason: "weight" } },
-  { id: "remote", remote: true, traffic: { result: "serving" } },
-].map((fields) => ({ health: "passing", ...fields }) as Instance);
-
-test("only this region's serving and kept instances take calls", () => {
-  expect(servingIds(INSTANCES)).toEqual(["serving", "kept"]);
-});
-
-test("a weight rule can give traffic to an instance that is out only for its weight", () => {
-  const ids = INSTANCES.filter(isListed).map(({ id }) => id);
-  expect(ids).toEqual(["serving", "kept", "weightless", "remote"]);
 });
 
 test("an instance counts for the first selector that matches it", () => {

@@ -9,20 +9,6 @@ export const STATUSES: readonly InstanceStatus[] = [
   "maintenance",
 ];
 
-/** Checks whether `health=passing` lists the instance, which it also does for weight 0. */
-export function isListed({ traffic, health, kept }: Instance): boolean {
-  return traffic.reason === "weight" ? health === "passing" || kept === true : isCalled(traffic);
-}
-
-function isCalled({ result }: Instance["traffic"]): boolean {
-  return result === "serving" || result === "kept";
-}
-
-/** Returns the IDs of this region's instances that callers can select. */
-export function servingIds(instances: readonly Instance[]): string[] {
-  return instances.filter((each) => isCalled(each.traffic) && !each.remote).map(({ id }) => id);
-}
-
 const WHY_OUT: Readonly<Partial<Record<string, string>>> = {
   maintenance: "its host is in maintenance",
   offline: "it is offline in Nacos",
@@ -32,7 +18,8 @@ const WHY_OUT: Readonly<Partial<Record<string, string>>> = {
 
 /** Says whether an instance gets traffic again, given its state after its drain was undone. */
 export function describeUndrained({ id, health, traffic }: Instance): string {
-  if (isCalled(traffic)) return `${id} is back in service`;
+  if (traffic.result === "serving") return `${id} is back in service`;
+if (traffic.result === "kept") return `The drain of ${id} is undone, but it sends no heartbeats`;
   if (traffic.result === "warning") return `The drain of ${id} is undone, but it has a warning`;
   const why = WHY_OUT[traffic.reason ?? ""] ?? `it is ${traffic.reason ?? health}`;
   return `The drain of ${id} is undone, but it gets no traffic: ${why}`;

@@ -44,7 +44,8 @@ function ReapplyDialog({ namespace, source, onClose }: DialogProps & { source: S
   );
 }
 
-function DisconnectDialog({ namespace, onClose }: DialogProps) {
+function DisconnectDialog({ namespace, source, onClose }: DialogProps & { source: Source }) {
+const [seen] = useState(source.revision);
   const remove = useMutation({ mutationFn: useSourceWrites(namespace).remove });
   return (
     <FormDialog
@@ -52,7 +53,7 @@ function DisconnectDialog({ namespace, onClose }: DialogProps) {
       action="Disconnect"
       isDanger
       mutation={remove}
-      onSubmit={() => remove.mutate(undefined, { onSuccess: onClose })}
+      onSubmit={() => remove.mutate(seen, { onSuccess: onClose })}
       onClose={onClose}
     >
       The items and an open change request stay. The stored credentials and the namespaces of labels
@@ -111,7 +112,7 @@ function Actions({ namespace, source }: { namespace: string; source: Source | nu
       {dialog === "edit" && <SourceForm {...props} source={source} />}
       {dialog === "reapply" && source && <ReapplyDialog {...props} source={source} />}
       <HarmDialog title="Sync the newest commit?" action="Sync" check={syncing} />
-      {dialog === "disconnect" && <DisconnectDialog {...props} />}
+      {dialog === "disconnect" && source && <DisconnectDialog {...props} source={source} />}
     </Flex>
   );
 }

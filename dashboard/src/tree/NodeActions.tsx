@@ -36,9 +36,9 @@ export function NodeActions({ node }: { node: NodeStat }) {
           title={`Delete ${name}?`}
           name={name}
           action="Delete"
-          revision={node.modifiedRevision}
+          revision={node.subtreeRevision}
           changesSince={() =>
-            `The node's data changed. Its size is now ${formatBytes(node.bytes)}.`
+            `The node or a descendant changed. Its size is now ${formatBytes(node.bytes)}.`
           }
           onConfirm={async (revision) => {
             await deleteNode(node, revision);

@@ -114,10 +114,9 @@ export function useSetData(path: string) {
 }
 
 /** Deletes a node and its children if it was last modified at `ifRevision`. */
-export function deleteNode({ path, children }: NodeStat, ifRevision: number): Promise<unknown> {
+export function deleteNode({ path, children }: NodeStat, unchangedSince: number): Promise<unknown> {
   return call("DELETE", NODE, {
     path: nodePath(path),
-    query: { recursive: children > 0 || undefined },
-    ifRevision,
+    query: { recursive: children > 0 || undefined, unchangedSince },
   });
 }

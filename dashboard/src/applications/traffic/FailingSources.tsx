@@ -1,18 +1,18 @@
 import type { Schemas } from "../../api/http";
+import { processName } from "../../ui/processName";
 
 const LISTED_MAX = 5;
 
 /** Names the loggers and clients that have failed most in each process's last minute. */
 export function FailingSources({ processes }: { processes: readonly Schemas["ProcessTraffic"][] }) {
   const all = processes
-    .flatMap(({ client, seconds, sources = [] }) =>
-      sources.map((source) => ({ client, seconds, ...source })),
+    .flatMap(({ seconds, sources = [], ...rest }) => sources.map((source) => ({ process: processName(rest), seconds, ...source })),
     )
     .sort((a, b) => b.failures - a.failures);
   if (all.length === 0) return null;
-  const items = all.map(({ client, seconds, kind, name, failures, calls }) => (
-    <li key={`${client} ${kind} ${name}`}>
-      {client}{" "}
+  const items = all.map(({ process, seconds, kind, name, failures, calls }) => (
+    <li key={`${process} ${kind} ${name}`}>
+      {process}{" "}
       {calls === undefined
         ? `logged ${failures} ${failures === 1 ? "error" : "errors"} from`
         : `failed ${failures} of ${calls} calls through`}{" "}

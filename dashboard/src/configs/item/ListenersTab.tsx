@@ -9,6 +9,7 @@ import { ListenerStatus } from "../ListenerStatus";
 import type { Release } from "./api";
 import type { ItemId } from "../../api/items";
 import { useListeners, type Listeners, type Listener } from "./listeners";
+import { processName } from "../../ui/processName";
 
 /** Lists the clients that watch the item, and whether each is up to date. */
 export function ListenersTab({ id, releases }: { id: ItemId; releases: readonly Release[] }) {
@@ -75,8 +76,8 @@ function columnsOf(releases: readonly Release[]): readonly Column<Listener>[] {
     {
       name: "Client",
       width: "minmax(10rem, 2fr)",
-      cell: ({ client, address, userAgent }) => (
-        <span title={`${userAgent} at ${address}`}>{client ?? address}</span>
+      cell: ({ address, userAgent, ...listener }) => (
+        <span title={`${userAgent} at ${address}`}>{processName(listener) ?? address}</span>
       ),
     },
     {

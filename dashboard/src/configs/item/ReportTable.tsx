@@ -3,6 +3,7 @@ import { ExpandableRowContent, Table, Tbody, Td, Th, Thead, Tr } from "@patternf
 import { RelativeTime } from "../../ui/time";
 import { useUrlState } from "../../ui/useUrlState";
 import type { Report } from "../../api/items";
+import { processName } from "../../ui/processName";
 
 /** Lists each client's latest delivery report. A row expands to its earlier reports. */
 export function ReportTable({
@@ -41,8 +42,8 @@ export function ReportTable({
                 })}
               />
               <Td dataLabel="Client" modifier="breakWord">
-                {client}
-              </Td>
+                {processName(report)}
+</Td>
               <Td dataLabel="Release" modifier="nowrap">
                 <span>
                   {labelOf(revision)}{" "}
@@ -64,7 +65,7 @@ export function ReportTable({
               <Tr isExpanded>
                 <Td colSpan={5} noPadding>
                   <ExpandableRowContent>
-                    <ol className="item-earlier" aria-label={`Earlier deliveries to ${client}`}>
+                    <ol className="item-earlier" aria-label={`Earlier deliveries to ${processName(report)}`}>
                       {earlier.map((each, age) => (
                         <li key={age}>
                           {labelOf(each.revision)} <Result report={each} />{" "}

@@ -11,7 +11,7 @@ import { awaitedBy } from "../../ui/rollout/awaited";
 import { ChangeUse } from "../../ui/rollout/ChangeUse";
 import { NextStep } from "../../ui/rollout/NextStep";
 import { RolloutActions } from "../../ui/rollout/RolloutActions";
-import { explicitTargets, RolloutState } from "../RolloutState";
+import { RolloutState } from "../RolloutState";
 import { hasContent, useContent, type Release } from "./api";
 import type { ItemId } from "../../api/items";
 import { ServerText } from "../../ui/ServerText";
@@ -69,7 +69,7 @@ export function RolloutTab({
         </Alert>
       )}
       <KeyAlerts reports={[detail]} />
-      <RolloutTargets rollout={rollout} />
+      <RolloutTargets detail={detail} />
       <ChangeUse rollout={rollout} applications={detail.applications} />
       {rollout.service && (
         <p>
@@ -115,9 +115,9 @@ function CanaryDiff({
 }
 
 /** Shows which clients the rollout targets. */
-function RolloutTargets({ rollout }: { rollout: Rollout["rollout"] }) {
+function RolloutTargets({ detail: { rollout, targets } }: { detail: Rollout }) {
   const { state, percent, where } = rollout;
-  const named = explicitTargets(rollout).join(", ");
+  const named = [...targets, ...rollout.addresses].join(", ");
   if (percent === 0 && named !== "") return <p>Targets: {named}</p>;
   const scope =
     where === "" ? "Percentage of all clients" : `Percentage of clients matching ${where}`;
@@ -135,9 +135,9 @@ function Failures({ id, detail }: { id: ItemId; detail: Rollout }) {
   if (detail.failed === 0 || failures.length === 0) return null;
   return (
     <ul aria-label="Failed clients">
-      {failures.map(({ client, failure }) => (
+      {failures.map(({ client, name, failure }) => (
         <li key={client}>
-          <b>{client}</b>: {failure}
+          <b>{name}</b>: {failure}
         </li>
       ))}
     </ul>

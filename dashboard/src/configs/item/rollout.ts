@@ -2,6 +2,7 @@ import { useQuery } from "@tanstack/react-query";
 import { ApiProblem, get, type Schemas } from "../../api/http";
 import { itemPath, segmentOf, type ItemId } from "../../api/items";
 import { rolloutsKey } from "../../api/rollouts";
+import { processName } from "../../ui/processName";
 
 export type Rollout = Schemas["RolloutDetail"];
 
@@ -72,6 +73,7 @@ export function useFailures(id: ItemId, { failed, rollout }: Rollout) {
       // earlier report.
       return reports.map((report) => ({
         client: report.client,
+name: processName(report),
         failure: [report, ...report.earlier].find((each) => each.revision === revision)?.failure,
       }));
     },

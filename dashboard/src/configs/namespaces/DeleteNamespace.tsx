@@ -1,5 +1,5 @@
-import { useQuery, useQueryClient } from "@tanstack/react-query";
-import { ApiProblem } from "../../api/http";
+import { useQuery } from "@tanstack/react-query";
+
 import { ConfirmByName } from "../../ui/ConfirmByName";
 import { notify } from "../../ui/notices";
 import { formatCount, formatList } from "../../ui/numbers";
@@ -11,7 +11,7 @@ const SECRETS_SHOWN_MAX = 10;
  * Deletes a namespace. Asks again if its item or service count changed while the dialog was open.
  */
 export function DeleteNamespace({ name, onClose }: { name: string; onClose: () => void }) {
-  const queries = useQueryClient();
+  
   const queryKey = ["namespaces", "deleted", name];
   const initialCounts = useQuery({
     queryKey,
@@ -35,20 +35,7 @@ export function DeleteNamespace({ name, onClose }: { name: string; onClose: () =
         // If the user confirms before the first count arrives, that count is the baseline.
         const joinInFlight = { cancelRefetch: false, throwOnError: true };
         const baseline = initialCounts.data ?? (await initialCounts.refetch(joinInFlight)).data;
-        const now = await countNamespace(name);
-        if (
-          baseline &&
-          now &&
-          (now.items !== baseline.items || now.services !== baseline.services)
-        ) {
-          queries.setQueryData(queryKey, now);
-          throw new ApiProblem(
-            412,
-            "",
-            "The namespace contents changed. Check the new counts and confirm again.",
-          );
-        }
-        await deleteNamespace(name);
+        await deleteNamespace(name, baseline);
         notify(`Deleted namespace ${name}`);
       }}
       onClose={onClose}

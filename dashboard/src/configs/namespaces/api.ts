@@ -64,10 +64,11 @@ export async function listSecrets(namespace: string, signal: AbortSignal): Promi
 }
 
 /** Deletes a namespace and its contents. */
-export function deleteNamespace(name: string) {
+/** Deletes a namespace with its contents, if it still has the counts that the user saw. */
+export function deleteNamespace(name: string, seen: CountedNamespace | null | undefined) {
   return call("DELETE", "namespaces/{namespace}", {
     path: { namespace: name },
-    query: { force: true },
+    query: { force: true, items: seen?.items, services: seen?.services },
   });
 }
 

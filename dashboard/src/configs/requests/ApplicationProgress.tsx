@@ -13,6 +13,10 @@ const OTHERS = "application";
 /** A shared file can have thousands of readers. */
 const SHOWN_MAX = 24;
 
+const COLORS: Readonly<Record<Application["verdict"], LabelProps["color"]>> = {
+  failing: "red", "not-tried": "grey", "needs-restart": "orange", applied: "green", healthy: "green", received: "blue",
+};
+
 /** Shows how each application's clients and instances fare with a canary, failing ones first. */
 export function ApplicationProgress({ progress }: { progress: Progress }) {
   const applications = progress.applications
@@ -39,26 +43,15 @@ function clientCount({ received, applied, needsRestart, failed }: Application): 
   return received + applied + needsRestart + failed;
 }
 
-function isFailing({ failed, failedCanaries }: Application): boolean {
-  return failed + failedCanaries > 0;
-}
-
-/** Returns the strongest claim that the application's reports support. */
-function verdictOf(application: Application, awaited: string): [string, LabelProps["color"]] {
-  const { received, needsRestart, healthyCanaries } = application;
-  if (isFailing(application)) return ["failing", "red"];
-  if (clientCount(application) === 0) return ["not tried", "grey"];
-  if (needsRestart > 0) return [`needs ${awaited}`, "orange"];
-  if (received === 0) return ["applied", "green"];
-  return healthyCanaries > 0 ? ["healthy", "green"] : ["received", "blue"];
+function isFailing({ verdict }: Application): boolean {
+  return verdict === "failing";
 }
 
 function Entry({ progress, application }: { progress: Progress; application: Application }) {
   const { namespace } = progress;
   const awaited = awaitedBy(progress);
   const { name, received, applied, needsRestart, failed } = application;
-  const { instances, healthyCanaries, failedCanaries } = application;
-  const [verdict, color] = verdictOf(application, awaited);
+  const { verdict, instances, healthyCanaries, failedCanaries } = application;
   const withoutCanary = instances - clientCount(application);
   const results = (
     [
@@ -72,8 +65,8 @@ function Entry({ progress, application }: { progress: Progress; application: App
     <li>
       <div className="request-application">
         <b>{name === OTHERS ? "Other clients" : name}</b>
-        <Label isCompact color={color}>
-          {verdict}
+        <Label isCompact color={COLORS[verdict]}>
+{verdict === "needs-restart" ? `needs ${awaited}` : verdict.replace("-", " ")}
         </Label>
       </div>
       <div className="request-results" aria-hidden>

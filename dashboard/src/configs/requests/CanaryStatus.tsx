@@ -5,6 +5,7 @@ import { waitingTitle } from "../../api/rollouts";
 import { itemAddress } from "../../ui/addresses";
 import { ServerText } from "../../ui/ServerText";
 import type { Progress } from "./api";
+import { processName } from "../../ui/processName";
 
 /** Says why a canary waits or stopped, or how it ended, and lists the clients that failed to apply it. */
 export function CanaryStatus({ progress, isFromGit }: { progress: Progress; isFromGit: boolean }) {
@@ -65,11 +66,11 @@ function Failures({ progress: { namespace, failures } }: { progress: Progress })
           </Tr>
         </Thead>
         <Tbody>
-          {failures.map(({ client, item, reason }, index) => (
+          {failures.map(({ item, reason, ...process }, index) => (
             <Tr key={index}>
               <Td dataLabel="Client" width={20} modifier="breakWord">
-                {client}
-              </Td>
+                {processName(process)}
+</Td>
               <Td dataLabel="File" width={25} modifier="breakWord">
                 {item && <Link to={itemAddress(namespace, item)}>{item}</Link>}
               </Td>

@@ -3,7 +3,7 @@ import { useMutation, useQueryClient } from "@tanstack/react-query";
 import { useState } from "react";
 import { call, type Query } from "../../api/http";
 import { useApprovals } from "../../api/namespaces";
-import { rolloutsKey, type RolloutSummary } from "../../api/rollouts";
+import { rolloutsKey, writeIfUnchanged, type RolloutSummary } from "../../api/rollouts";
 import { FormDialog } from "../FormDialog";
 import { ProblemAlert } from "../Loaded";
 import { notify } from "../notices";
@@ -24,7 +24,7 @@ function useRolloutWrites(namespace: string, item: string) {
   return {
     change: (query: Query<"POST", typeof ROLLOUT>) =>
       write(call("POST", ROLLOUT, { path, query: { author: AUTHOR.get(), ...query } })),
-    drop: () => write(call("DELETE", ROLLOUT, { path })),
+    drop: (seen: RolloutSummary) => write(writeIfUnchanged(namespace, seen, "aborted", (ifRevision) => call("DELETE", ROLLOUT, { path, ifRevision }))),
   };
 }
 
@@ -44,12 +44,14 @@ export function RolloutActions({
 }) {
   const { name, request, state, waiting, next } = rollout;
   const { change, drop } = useRolloutWrites(namespace, name);
-  const [dialog, setDialog] = useState<"abort" | "promote">();
+  const [isPromoting, setPromoting] = useState(false);
+/** The rollout as it was when the question was asked. */
+const [aborting, setAborting] = useState<RolloutSummary>();
   const update = useMutation({ mutationFn: (work: () => Promise<void>) => work() });
   const subject = request === undefined ? name : `change request ${request}`;
   const abort = useMutation({
-    mutationFn: async () => {
-      await drop();
+    mutationFn: async (seen: RolloutSummary) => {
+await drop(seen);
       notify(`Aborted the rollout of ${subject}`);
     },
   });
@@ -66,7 +68,7 @@ export function RolloutActions({
   return (
     <>
       {canPromote && !onlyAbort && (
-        <Button variant={isHalted ? "link" : "secondary"} onClick={() => setDialog("promote")}>
+        <Button variant={isHalted ? "link" : "secondary"} onClick={() => setPromoting(true)}>
           Publish to all
         </Button>
       )}
@@ -81,7 +83,7 @@ export function RolloutActions({
       <Button
         variant={isHalted && !canCorrect ? "primary" : "secondary"}
         isDanger={!isHalted}
-        onClick={() => setDialog("abort")}
+        onClick={() => setAborting(rollout)}
       >
         Abort
       </Button>
@@ -89,23 +91,23 @@ export function RolloutActions({
         <CorrectButton namespace={namespace} number={request} haltedItem={name} />
       )}
       {update.isError && <ProblemAlert problem={update.error} />}
-      {dialog === "promote" && (
+      {isPromoting && (
         <PublishDialog
           namespace={namespace}
           rollout={rollout}
           subject={subject}
-          onClose={() => setDialog(undefined)}
+onClose={() => setPromoting(false)}
         />
       )}
-      {dialog === "abort" && (
+      {aborting && (
         <FormDialog
           title={`Abort the rollout of ${subject}?`}
           description="The change is withdrawn, but a process that has started with it may need a restart. A change request keeps its content."
           action="Abort"
           isDanger
           mutation={abort}
-          onSubmit={abort.mutate}
-          onClose={() => setDialog(undefined)}
+          onSubmit={() => abort.mutate(aborting)}
+onClose={() => { abort.reset(); setAborting(undefined); }}
         >
           {null}
         </FormDialog>

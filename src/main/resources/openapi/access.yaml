@@ -50,6 +50,7 @@ TokenBody:
   expiresInSeconds: The token's lifetime in seconds; without it, the token never expires
 
 TokenInfo:
+  revision: The revision that last changed the token, for `If-Match`
   created: When the token was created (RFC 3339)
   expires: When the token expires (RFC 3339); absent if it never does
   lastUsed: When the token was last used (RFC 3339), accurate to an hour; absent if no use is recorded

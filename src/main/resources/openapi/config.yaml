@@ -330,6 +330,7 @@ ApplicationList:
   applications: The applications that have items of their own or have read any
 
 ProcessCounts:
+  unhealthy: The number of processes whose instance is critical and not drained
   total: The number of processes
   current: Those that run what is published
   unknown: Those about which evidence is missing

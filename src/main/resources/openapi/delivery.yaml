@@ -159,6 +159,7 @@ RolloutDetail, NamespacedRollout:
   rollout: The rollout, without its content
 
 RolloutDetail:
+  targets: The names of the processes in the rollout's `clients`
   received: The number of clients that received the canary content and have not reported a result
   applied: The number of clients that reported using the canary content
   needsRestart: The number of clients that found the canary content valid, but use it only after a restart
@@ -186,6 +187,7 @@ ChangeProgress:
   revision: The revision of the progress, which is also its ETag
 
 CanaryApplication:
+  verdict: The strongest claim that its reports and instances support. `healthy` and `received` mean that a client has not reported
   name: The application's name; `application` stands for the clients of unknown applications
   items: The changed items that the application is known to read
   received: The number of its canary clients that have not reported a result for every item
@@ -193,7 +195,7 @@ CanaryApplication:
   needsRestart: The number of its canary clients that use the change only after a restart
   failed: The number of its canary clients that reported a failure
   instances: The number of its instances, including those that it registers under another name
-  healthyCanaries: The number of those instances that run the canary and are healthy
+  healthyCanaries: The number of those instances that have the canary, have not rejected it and are healthy
   failedCanaries: The number of those instances that run the canary and have turned unhealthy
   processes: The number of its running processes that the change affects
   using: The number of its canaries that use all of the change
@@ -308,7 +310,9 @@ ClientStatus, Listener, Subscriber:
 
 ClientStatus, Listener:
   application: The application that the client runs; absent if it is unknown or hidden from the caller
-  instance: The ID of the instance that the client has registered; absent if it has none, several or a hidden one
+
+ClientStatus, Listener, Subscriber, ClientReport, CanaryFailure, ProcessTraffic:
+  instance: The ID of the instance that the client has registered, which is the name of its process; absent if it has none, several or a hidden one
 
 Listener, Subscriber:
   kind: "How the client watches: `poll` or `stream`. A drain also lists clients that only `read`, with their protocol as the `query`"
@@ -323,6 +327,7 @@ Listener:
   prefix: The prefix through which the client watches the item; absent if it watches the item by name
 
 ClientStatus:
+  rejected: The items, as `namespace/item`, whose published content or canary the client has rejected
   kind: "How the client watches: `poll`, `stream`, or `read` if its requests do not wait for changes"
   agent: The client's `User-Agent` header, or the version that a Nacos or Eureka client reports instead
   protocol: "`rest`, `spring`, `eureka`, `consul`, `nacos`, `apollo` or `zookeeper`"

@@ -127,6 +127,7 @@ BulkResult:
   problem: The error, with the fields of `Problem`; absent on success
 
 DrainStatus:
+  lastServing: True if no other instance serves in this region, so that a drain would take the service down; absent otherwise
   draining: Whether the instance is being drained
   drainingSinceMillis: When the drain began, in Unix milliseconds; absent unless draining
   revision: The revision that last modified the instance
@@ -257,7 +258,7 @@ Zone, ZoneProtectionEnded:
 
 Zone:
   instances: The number of instances in the zone, across all services and namespaces
-  serving: The number of instances that receive traffic
+  serving: The number of instances whose traffic is `serving`, which excludes the kept ones
   kept: The number of expired instances that mass-failure protection keeps in traffic
   protected: The zone's active mass-failure protection; absent if there is none
 
@@ -364,3 +365,6 @@ Exported:
 Unsubscribed:
   client: The client's name, as in its `Muster-Client` header
   silentNodes: The nodes that did not respond, and may wait for the client for another 65 seconds
+
+Maintenance:
+  expectedWarnings: The warnings of a preview. The request fails with 412 if the maintenance now has another one

@@ -25,12 +25,7 @@ public final class AccessWrites {
    */
   public static Guard guard(
       Precondition precondition, String subject, Path path, @Nullable Node existing) {
-    Precondition.Violation violation = precondition.violation(subject, existing);
-    if (violation != null) {
-      ErrorCode code =
-          violation.alreadyExists() ? ErrorCode.ALREADY_EXISTS : ErrorCode.REVISION_CONFLICT;
-      throw new MusterException(code, violation.detail()).withActual(violation.actual());
-    }
+    precondition.require(subject, existing);
     return Guard.asRead(path, existing);
   }
 

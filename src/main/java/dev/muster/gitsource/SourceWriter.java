@@ -1,5 +1,6 @@
 package dev.muster.gitsource;
 
+import dev.muster.store.replicated.write.Precondition;
 import static dev.muster.gitsource.SourceSettings.checkKey;
 import static dev.muster.gitsource.SourceSettings.requireOnlyFor;
 
@@ -253,12 +254,13 @@ public class SourceWriter {
   }
 
   /** Deletes a source and returns the revision. Its items and change requests stay. */
-  public CompletableFuture<Long> delete(String namespace) {
+  public CompletableFuture<Long> delete(String namespace, Precondition precondition) {
     return update(
         namespace,
         (state, source) -> {
-          SharedLabel.requireNone(state, namespace);
-          return List.of(new Change.DeleteSubtree(source.path()));
+          precondition.require("the Git source", source.node());
+ SharedLabel.requireNone(state, namespace);
+ return List.of(new Change.DeleteSubtree(source.path()));
         });
   }
 

@@ -1,5 +1,6 @@
 package dev.muster.boot;
 
+import dev.muster.store.replicated.write.Precondition;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -74,7 +75,7 @@ class FirstTokenTest {
   @Test
   void revokedTokenStaysRevoked() throws IOException {
     start("muster.access.first-token=" + TOKEN);
-    tokens.delete("admin", new AuditedOperation("test", "access", "", "", "", Map.of())).join();
+    tokens.delete("admin", new Precondition.None(), new AuditedOperation("test", "access", "", "", "", Map.of())).join();
     start("muster.access.first-token=" + TOKEN);
     assertThrows(MusterException.class, () -> tokens.authenticate(TOKEN));
   }

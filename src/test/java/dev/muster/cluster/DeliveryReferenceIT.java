@@ -110,7 +110,8 @@ class DeliveryReferenceIT {
             yield admin("PUT", item + "&steps=none" + (isSecret ? "&secret=true" : ""), content);
           }
         };
-    assertTrue(response.status() != 400, response::toString);
+    // A rollout cannot name a client that has not been allowed to read anything yet.
+    assertTrue(response.status() != 400 || response.text().contains("no known process"), response::toString);
     return "change " + kind + " of " + file + " got " + response.status();
   }
 

@@ -1,5 +1,6 @@
 package dev.muster.gitsource;
 
+import dev.muster.store.replicated.write.Precondition;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -42,7 +43,7 @@ class LabelNamespacesTest extends LabelFixture {
     assertEquals("on: next", cart("release/2"));
     assertFalse(NamespaceNodes.exists(store.local(), SharedLabel.namespace(NS, "release-2")));
 
-    sources.delete(NS).join();
+    sources.delete(NS, new Precondition.None()).join();
     tick();
     assertEquals(Set.of(NS), store.local().tree().find(NamespaceNodes.ALL).children().keySet());
   }

@@ -1,5 +1,6 @@
 package dev.muster.gitsource;
 
+import dev.muster.store.replicated.write.Precondition;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
@@ -229,7 +230,7 @@ class SourceSyncTest extends SourceFixture {
   @Test
   void deletionKeepsTheItemsAndStopsSyncing() {
     follow("a.txt", "1");
-    sources.delete(NS).join();
+    sources.delete(NS, new Precondition.None()).join();
     push("a.txt", "2");
     assertEquals("1", content("a.txt"));
   }

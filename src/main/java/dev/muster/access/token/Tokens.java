@@ -1,5 +1,7 @@
 package dev.muster.access.token;
 
+import java.util.Objects;
+import dev.muster.store.replicated.write.Precondition;
 import dev.muster.access.AccessLimits;
 import dev.muster.access.AccessNodes;
 import dev.muster.access.AccessWrites;
@@ -270,13 +272,16 @@ public final class Tokens {
   }
 
   /** Deletes a token, which revokes it at once. Fails if it is the last administrator. */
-  public CompletableFuture<Long> delete(String name, AuditedOperation event) {
+  public CompletableFuture<Long> delete(String name, Precondition precondition, AuditedOperation event) {
     return writer.run(
         PATH,
         state -> {
           get(state, name);
           Path path = PATH.child(name);
-          List<Guard> guards = administrators.requireAfterAssigning(state, path, List.of());
+          Node node = Objects.requireNonNull(state.tree().find(path));
+          precondition.require("the token '" + name + "'", node);
+          List<Guard> guards = new ArrayList<>(administrators.requireAfterAssigning(state, path, List.of()));
+          guards.add(new Guard.Created(path, node.stat().createdRevision()));
           List<Change> changes = List.of(new Change.Delete(path));
           return new WriteDecision.Submit<>(
               AccessWrites.audited(state, event, guards, changes), Reply.Done::revision);

@@ -1,5 +1,6 @@
 package dev.muster.bridge.engine;
 
+import dev.muster.store.replicated.write.Precondition;
 import dev.muster.bridge.engine.Bridge.Definition;
 import dev.muster.bridge.engine.Bridge.Retired;
 import dev.muster.bridge.engine.Bridge.Target;
@@ -196,8 +197,11 @@ public class BridgeWriter {
    * @param abandon whether to leave the exported copies in the other registries. A restored bridge
    *     always leaves them.
    */
-  public CompletableFuture<Deletion> delete(BridgeKey key, boolean abandon) {
-    return write(state -> delete(state, key, abandon));
+  public CompletableFuture<Deletion> delete(BridgeKey key, boolean abandon, Precondition precondition) {
+    return write(state -> {
+      precondition.require("the bridge '" + key.name() + "'", key.require(state).node());
+      return delete(state, key, abandon);
+    });
   }
 
   private static WriteDecision<Deletion> delete(State state, BridgeKey key, boolean abandon) {

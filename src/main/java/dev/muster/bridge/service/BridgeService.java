@@ -1,5 +1,6 @@
 package dev.muster.bridge.service;
 
+import dev.muster.store.replicated.write.Precondition;
 import static dev.muster.concurrent.Blocking.await;
 import static dev.muster.concurrent.Blocking.runOnWorker;
 
@@ -197,11 +198,11 @@ public class BridgeService implements NamespaceBridges {
    *
    * @param force whether to leave the copies in the other registry
    */
-  public Uni<Versioned<Deleted>> delete(Call call, BridgeKey key, boolean force) {
+  public Uni<Versioned<Deleted>> delete(Call call, BridgeKey key, boolean force, Precondition precondition) {
     audit(call, Action.BRIDGE_DELETE, key, Map.of("force", Boolean.toString(force)));
     return administer(call, Action.BRIDGE_DELETE, key)
         .runBlocking(() -> {
-          Deletion deletion = await(writer.delete(key, force));
+          Deletion deletion = await(writer.delete(key, force, precondition));
           StateWait.until(store, key.path(), WAIT, state -> isSettled(state, key));
           return result(store.local(), key, deletion);
         });
@@ -213,7 +214,7 @@ public class BridgeService implements NamespaceBridges {
         Bridge.list(store.local(), namespace).stream()
             .map(bridge -> new BridgeKey(namespace, bridge.name()))
             .toList();
-    keys.forEach(key -> await(writer.delete(key, false)));
+    keys.forEach(key -> await(writer.delete(key, false, new Precondition.None())));
     StateWait.until(
         store,
         NamespaceNodes.bridges(namespace),

@@ -1,5 +1,6 @@
 package dev.muster.cli.app;
 
+import dev.muster.cli.output.ProcessText;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -52,8 +53,7 @@ public record AppCommands(ConnectionOptions connection, Terminal terminal) {
         .append(
             processes.isEmpty()
                 ? "No process is known."
-                : Terminal.table(
-                    processes, "client", "instance", "address", "health", "profiles", "status"));
+                : ProcessText.table(processes, "address", "health", "profiles", "status"));
     for (JsonNode process : processes) {
       KeyText.ofProcess(process).forEach(line -> text.append('\n').append(line));
       for (JsonNode item : process.path("items")) {
@@ -61,7 +61,7 @@ public record AppCommands(ConnectionOptions connection, Terminal terminal) {
           text.append(
               "\n%s rejects %s: %s"
                   .formatted(
-                      process.path("client").asText(),
+                      ProcessText.name(process),
                       item.path("name").asText(),
                       item.path("failure").asText()));
         }

@@ -1,5 +1,6 @@
 package dev.muster.cli.app;
 
+import dev.muster.cli.output.ProcessText;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
@@ -52,13 +53,13 @@ record AppEvidence(ConnectionOptions connection, Terminal terminal, String app) 
     ArrayNode rows = ApiClient.JSON.createArrayNode();
     for (JsonNode process : processes) {
       ObjectNode row = process.path("figures").deepCopy();
-      row.put("client", process.path("client").asText());
+      row.put("process", ProcessText.name(process));
       row.put("period", process.path("seconds").asLong() + " s");
       rows.add(
           row.put("p90", row.has("p90Millis") ? row.path("p90Millis").asLong() + " ms" : null));
     }
     return Terminal.table(
-        rows, "client", "period", "requests", "serverErrors", "clientErrors", "p90");
+        rows, "process", "period", "requests", "serverErrors", "clientErrors", "p90");
   }
 
   /** Returns a table of the loggers and clients that have failed, or nothing. */
@@ -68,12 +69,12 @@ record AppEvidence(ConnectionOptions connection, Terminal terminal, String app) 
       for (JsonNode source : process.path("sources")) {
         String unit = source.has("calls") ? " of " + source.path("calls") + " calls" : " logged";
         rows.addObject()
-            .put("client", process.path("client").asText())
-            .put("source", source.path("name").asText())
+            .put("process", ProcessText.name(process))
+.put("source", source.path("name").asText())
             .put("errors", source.path("failures") + unit);
       }
     }
-    return rows.isEmpty() ? "" : "\n\n" + Terminal.table(rows, "client", "source", "errors");
+    return rows.isEmpty() ? "" : "\n\n" + Terminal.table(rows, "process", "source", "errors");
   }
 
   private static String verdict(JsonNode change) {

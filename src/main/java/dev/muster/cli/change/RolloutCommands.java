@@ -1,5 +1,6 @@
 package dev.muster.cli.change;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.muster.cli.api.ApiClient;
 import dev.muster.cli.api.ApiRequest;
@@ -40,7 +41,7 @@ public record RolloutCommands(ConnectionOptions connection, Terminal terminal) {
     @Option(names = "--where", description = "A selector of client labels, as in zone=a.")
     @Nullable String where;
 
-    @Option(names = "--clients", description = "Comma-separated client names.")
+    @Option(names = "--clients", description = "Comma-separated names of processes.")
     @Nullable String clients;
 
     @Option(names = "--addresses", description = "Comma-separated addresses or ranges.")
@@ -78,7 +79,8 @@ public record RolloutCommands(ConnectionOptions connection, Terminal terminal) {
     if (mask.appliesTo(response)) {
       SecretMask.maskRollout(status);
     }
-    JsonNode rollout = status.path("rollout");
+    ObjectNode rollout = status.path("rollout").deepCopy();
+    rollout.set("clients", status.get("targets"));
     terminal.result(
         status,
         Terminal.details(

@@ -1,5 +1,6 @@
 package dev.muster.cli.discovery;
 
+import dev.muster.cli.output.ProcessText;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.muster.cli.api.ApiClient;
 import dev.muster.cli.api.ApiRequest;
@@ -68,9 +69,7 @@ public final class DrainCommand implements Callable<Integer> {
                 .formatted(
                     instance,
                     status.path("silentNodes"),
-                    Terminal.table(
-                        status.path("unconfirmed"),
-                        "client",
+                    ProcessText.table(status.path("unconfirmed"),
                         "address",
                         "userAgent",
                         "query",

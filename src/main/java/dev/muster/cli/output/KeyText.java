@@ -9,15 +9,15 @@ public final class KeyText {
   private KeyText() {}
 
   public static List<String> ofProcess(JsonNode process) {
-    String client = process.path("client").asText();
+    String name = ProcessText.name(process);
     List<String> build = names(process.path("buildKeys"));
     List<String> restart =
         names(process.path("restartKeys")).stream().filter(key -> !build.contains(key)).toList();
     return Stream.of(
-            line(client + " needs a restart for ", restart),
-            line(client + " needs a new build for ", build),
-            line(client + " overrides ", names(process.path("overriddenKeys"))),
-            line(client + " has so far not read ", unread(process)))
+            line(name + " needs a restart for ", restart),
+            line(name + " needs a new build for ", build),
+            line(name + " overrides ", names(process.path("overriddenKeys"))),
+            line(name + " has so far not read ", unread(process)))
         .flatMap(List::stream)
         .toList();
   }

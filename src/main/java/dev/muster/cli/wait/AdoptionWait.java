@@ -1,5 +1,6 @@
 package dev.muster.cli.wait;
 
+import dev.muster.cli.output.ProcessText;
 import static java.util.function.Predicate.not;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -87,7 +88,7 @@ record AdoptionWait(ConnectionOptions connection, Terminal terminal, ChangeWait 
   }
 
   private static String describe(JsonNode process) {
-    String name = process.path(process.has("instance") ? "instance" : "client").asText();
+    String name = ProcessText.name(process);
     List<String> lines =
         new ArrayList<>(List.of("  " + name + ": " + process.path("status").asText()));
     lines.addAll(process.findValuesAsText("failure"));

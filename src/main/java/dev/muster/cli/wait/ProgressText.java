@@ -1,5 +1,6 @@
 package dev.muster.cli.wait;
 
+import dev.muster.cli.output.ProcessText;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.muster.cli.output.KeyText;
 import dev.muster.cli.output.Terminal;
@@ -64,7 +65,7 @@ public final class ProgressText {
     JsonNode failures = progress.path("failures");
     return failures.isEmpty()
         ? List.of()
-        : List.of(Terminal.table(failures, "client", "item", "reason"));
+        : List.of(ProcessText.table(failures, "item", "reason"));
   }
 
   /** Says how many processes use the change, and what keeps the canaries from using it. */

@@ -422,12 +422,6 @@ public final class Deliveries {
     return changes;
   }
 
-  /** Returns whether scanning the item's records may take milliseconds. */
-  public static boolean isExpensiveToScan(State state, String namespace, String item) {
-    Node itemNode = state.tree().find(of(namespace, item));
-    return itemNode != null && itemNode.subtreeBytes() > ConfigLimits.INLINE_PARSE_BYTES_MAX;
-  }
-
   /** Returns false for pages left over from a deleted namespace of the same name. */
   static boolean belongsToCurrentNamespace(Node pages, Node namespace) {
     return pages.stat().createdRevision() > namespace.stat().createdRevision();

@@ -1,5 +1,6 @@
 package dev.muster.coordination.recipe;
 
+import dev.muster.store.replicated.write.Precondition;
 import dev.muster.coordination.CoordinationLimits;
 import dev.muster.coordination.PrimitiveKey;
 import dev.muster.coordination.Primitives;
@@ -76,16 +77,17 @@ public final class Barriers {
   }
 
   /** Lifts a barrier, unless it is lifted already. Fails if the namespace does not exist. */
-  public CompletableFuture<Update> lift(PrimitiveKey key) {
-    return writer.run(
-        key.path(),
-        state ->
-            raised(key.find(state)) == null
+  public CompletableFuture<Update> lift(PrimitiveKey key, Precondition precondition) {
+    return writer.run(key.path(), state -> {
+ Node raised = state.tree().find(raisedPath(key));
+ precondition.require("the raised barrier '" + key.name() + "'", raised);
+ return raised == null
                 ? new WriteDecision.Return<>(new Update(null, false, state.revision()))
                 : Primitives.submit(
                     state,
                     key,
                     List.of(new Change.Delete(raisedPath(key))),
-                    done -> new Update(null, true, done.revision())));
+                    done -> new Update(null, true, done.revision()));
+});
   }
 }

@@ -39,6 +39,9 @@ import org.jspecify.annotations.Nullable;
  * leader.
  */
 public final class Claims {
+  /** The token of a session that only waits. No revision grants it. */
+  private static final long NO_TOKEN = 0;
+
   private static final Logger LOG = Logger.getLogger(Claims.class);
 
   private final OptimisticWriter writer;
@@ -177,7 +180,8 @@ public final class Claims {
    * Releases the keys that the session holds, and leaves the queues of those that it waits for.
    * Fails only if neither applies to any key.
    *
-   * @param token releases only what was granted with this fencing token; null for everything
+   * @param token releases only what was granted with this fencing token, or only leaves the queues
+   *     if it is {@link #NO_TOKEN}; null for everything
    */
   public CompletableFuture<ReleasedKeys> release(
       Collection<SyncKey> keys, long session, @Nullable Long token) {
@@ -206,16 +210,18 @@ public final class Claims {
             if (holder != null && (token == null || token == holder.revision())) {
               plan.release(key, holder);
               released.add(key);
-            } else if (waiter != null && token == null) {
+            } else if (waiter != null && (token == null || token == NO_TOKEN)) {
               plan.dequeue(key, waiter);
               released.add(key);
             }
           }
           if (released.isEmpty()) {
             SyncKey first = keys.iterator().next();
-            throw token == null
-                ? ClaimChecks.notHeld(first, session)
-                : new Fence(first, token).staleError();
+            if (token != null && token == NO_TOKEN && plan.read(first).holder(session) != null) {
+              throw new MusterException(
+                  ErrorCode.STALE_TOKEN, "The session no longer waits for " + first + ": it holds it now.");
+            }
+            throw token == null || token == NO_TOKEN ? ClaimChecks.notHeld(first, session) : new Fence(first, token).staleError();
           }
           auditChanges.apply(state).forEach(plan::add);
           if (handOver) {

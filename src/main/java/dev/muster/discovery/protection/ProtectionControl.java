@@ -1,5 +1,7 @@
 package dev.muster.discovery.protection;
 
+import dev.muster.error.ErrorCode;
+import org.jspecify.annotations.Nullable;
 import dev.muster.discovery.InvalidInstanceException;
 import dev.muster.discovery.instance.DiscoveryErrors;
 import dev.muster.discovery.instance.Instance;
@@ -29,13 +31,13 @@ public final class ProtectionControl {
   }
 
   /** Ends a service's protection, if it has one, and yields the resulting revision. */
-  public CompletableFuture<Long> endForService(String namespace, String service) {
+  public CompletableFuture<Long> endForService(String namespace, String service, @Nullable Long sinceMillis) {
     Path path = Protection.pathOf(InstanceKey.servicePath(namespace, service));
     return store
         .linearizable()
         .thenCompose(state ->
             NamespaceNodes.exists(state, namespace)
-                ? end(state, path)
+                ? end(state, path, sinceMillis)
                 : CompletableFuture.failedFuture(DiscoveryErrors.unknownNamespace(namespace)));
   }
 
@@ -44,15 +46,21 @@ public final class ProtectionControl {
    *
    * @throws InvalidInstanceException if the zone name is invalid
    */
-  public CompletableFuture<Long> endForZone(String zone) {
+  public CompletableFuture<Long> endForZone(String zone, @Nullable Long sinceMillis) {
     Path path = new FailureDomain.ZoneDomain(Instance.checkLocality("zone", zone)).protectionPath();
-    return store.linearizable().thenCompose(state -> end(state, path));
+    return store.linearizable().thenCompose(state -> end(state, path, sinceMillis));
   }
 
-  private CompletableFuture<Long> end(State state, Path path) {
+  /** Fails if a start is given, and the protection has another one. */
+  private CompletableFuture<Long> end(State state, Path path, @Nullable Long sinceMillis) {
     Node node = state.tree().find(path);
     if (node == null) {
       return CompletableFuture.completedFuture(state.revision());
+    }
+    if (sinceMillis != null && sinceMillis != Protection.decode(node.data()).sinceMillis()) {
+      throw new MusterException(
+          ErrorCode.REVISION_CONFLICT,
+          "That protection has ended, and another failure has begun a new one. Check it first.");
     }
     // A conflict means that the protection has just ended.
     return RetryLoop.commit(

@@ -27,8 +27,7 @@ final class ZoneCounter {
   /**
    * The instance counts of a zone.
    *
-   * @param serving the instances that receive traffic
-   * @param eligible the serving instances whose service takes part in zone protection, without
+   * @param eligible the instances in traffic whose service takes part in zone protection, without
    *     copies
    * @param protectedCount the instances that a protection keeps in traffic
    * @param eligibleProtected the protected instances among those that take part
@@ -84,9 +83,9 @@ final class ZoneCounter {
       String zone = StoredInstance.scanZone(instance);
       if (zone != null) {
         var traffic = TrafficStatus.of(settings, each.getKey(), instance);
-        int serving = traffic.isOut() ? 0 : 1;
+        int serving = traffic.isServing() ? 1 : 0;
         int protectedCount = traffic.result() == TrafficStatus.Result.KEPT ? 1 : 0;
-        int eligible = allowsProtection && !Copies.isCopy(instance) ? serving : 0;
+        int eligible = allowsProtection && !Copies.isCopy(instance) && !traffic.isOut() ? 1 : 0;
         ZoneCounts one =
             new ZoneCounts(1, serving, eligible, protectedCount, eligible * protectedCount);
         zones.merge(zone, one, ZoneCounts::plus);

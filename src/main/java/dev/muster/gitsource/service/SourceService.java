@@ -1,5 +1,6 @@
 package dev.muster.gitsource.service;
 
+import dev.muster.store.replicated.write.Precondition;
 import static dev.muster.concurrent.Blocking.await;
 
 import dev.muster.access.permission.Address;
@@ -188,9 +189,9 @@ public class SourceService {
         Map.of("url", settings.url(), "ref", settings.ref()));
   }
 
-  public Uni<Versioned<Deleted>> delete(Call call, String namespace) {
+  public Uni<Versioned<Deleted>> delete(Call call, String namespace, Precondition precondition) {
     return administer(call, Action.SOURCE_DELETE, namespace)
-        .submit(() -> sources.delete(namespace), revision -> Deleted.at(revision, namespace));
+        .submit(() -> sources.delete(namespace, precondition), revision -> Deleted.at(revision, namespace));
   }
 
   /**

@@ -1,5 +1,7 @@
 package dev.muster.service.access;
 
+import dev.muster.store.core.Node;
+import dev.muster.store.replicated.write.Precondition;
 import static dev.muster.service.access.AccessService.ACCESS;
 
 import dev.muster.access.token.Token;
@@ -38,7 +40,8 @@ public class TokenService {
       String created,
       String createdBy,
       @Nullable String expires,
-      @Nullable String lastUsed) {}
+      @Nullable String lastUsed,
+ long revision) {}
 
   public record TokenPage(List<TokenInfo> tokens, @Nullable String next) {}
 
@@ -65,12 +68,13 @@ public class TokenService {
             });
   }
 
-  public Uni<Versioned<Deleted>> delete(Call call, String name) {
+  public Uni<Versioned<Deleted>> delete(Call call, String name, Precondition precondition) {
     return call.perform(Action.TOKEN_DELETE, ACCESS)
         .submit(
             () ->
                 tokens.delete(
-                    name,
+name,
+precondition,
                     call.recordAuditDetails(
                         Action.TOKEN_DELETE, AUDIT_SUBJECT_PREFIX + name, Map.of())),
             revision -> Deleted.at(revision, name));
@@ -78,17 +82,19 @@ public class TokenService {
 
   private static TokenPage page(State state, Cursor cursor) {
     return cursor.page(
-        Tokens.nodes(state), (name, node) -> info(Token.of(name, node)), TokenPage::new);
+        Tokens.nodes(state), TokenService::info, TokenPage::new);
   }
 
-  private static TokenInfo info(Token token) {
+  private static TokenInfo info(String name, Node node) {
+ Token token = Token.of(name, node);
     return new TokenInfo(
         token.name(),
         token.roles(),
         Instant.ofEpochMilli(token.createdMillis()).toString(),
         token.createdBy(),
         timestamp(token.expiresMillis()),
-        timestamp(token.lastUsedMillis()));
+        timestamp(token.lastUsedMillis()),
+ node.stat().modifiedRevision());
   }
 
   static @Nullable String timestamp(@Nullable Long millis) {

@@ -1,5 +1,6 @@
 package dev.muster.service.coordination;
 
+import dev.muster.store.replicated.write.Precondition;
 import static dev.muster.service.coordination.CoordinationCalls.address;
 
 import dev.muster.coordination.PrimitiveKey;
@@ -91,9 +92,9 @@ public class BarrierService {
             update -> updated(key, update).createdIf(update.changed()));
   }
 
-  public Uni<Versioned<BarrierStatus>> lift(Call call, PrimitiveKey key) {
+  public Uni<Versioned<BarrierStatus>> lift(Call call, PrimitiveKey key, Precondition precondition) {
     return call.perform(Action.BARRIER_DELETE, address(key))
-        .submit(() -> fenced(call).lift(key), update -> updated(key, update));
+        .submit(() -> fenced(call).lift(key, precondition), update -> updated(key, update));
   }
 
   private Barriers fenced(Call call) {

@@ -1,5 +1,9 @@
 package dev.muster.service.discovery;
 
+import java.util.Objects;
+import dev.muster.discovery.catalog.Failover;
+import dev.muster.discovery.catalog.TrafficCounts;
+import dev.muster.discovery.catalog.TrafficStatus;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import dev.muster.discovery.instance.InstanceKey;
 import dev.muster.discovery.registration.InstanceDrains;
@@ -54,7 +58,8 @@ public class DrainService {
       @Nullable Long drainingSinceMillis,
       long revision,
       @JsonUnwrapped @Nullable DrainProgress progress,
-      @Nullable List<String> warnings) {}
+ @Nullable Boolean lastServing,
+ @Nullable List<String> warnings) {}
 
   public record DrainProgress(
       boolean drained,
@@ -62,10 +67,10 @@ public class DrainService {
       long unconfirmedTotal,
       long notKept,
       List<String> silentNodes) {
-    static DrainProgress of(ClusterSubscriptions.DrainCheckResult result) {
+    static DrainProgress of(ClusterSubscriptions.DrainCheckResult result, List<Subscriber> unconfirmed) {
       return new DrainProgress(
           result.isComplete(),
-          result.unconfirmed().stream().map(Subscriber::of).toList(),
+          unconfirmed,
           result.unconfirmedTotal(),
           result.untracked(),
           List.copyOf(result.silentNodes()));
@@ -81,7 +86,7 @@ public class DrainService {
 
   public Uni<Versioned<DrainStatus>> get(Call call, InstanceKey key, ReadOptions options) {
     return call.perform(Action.READ, ServiceKey.addressOf(key))
-        .run(() -> queries.state(call, options).flatMap(state -> current(state, key)));
+        .run(() -> queries.state(call, options).flatMap(state -> current(call, state, key)));
   }
 
   public Uni<Versioned<DrainStatus>> cancel(Call call, InstanceKey key, Requester requester) {
@@ -96,7 +101,7 @@ public class DrainService {
         Uni.createFrom()
             .completionStage(() -> draining.begin(key, requester.by(call.actor())))
             .flatMap(drain ->
-                progress(drain, timeout, stopped::get)
+                progress(call, drain, timeout, stopped::get)
                     .flatMap(progress -> verifyStillDraining(drain, requester, progress)));
     if (timeout.isZero()) {
       return result;
@@ -112,22 +117,22 @@ public class DrainService {
         });
   }
 
-  private Uni<Versioned<DrainStatus>> current(State state, InstanceKey key) {
+  private Uni<Versioned<DrainStatus>> current(Call call, State state, InstanceKey key) {
     NamespaceChecks.requireExists(state, key.namespace());
     Drain drain = find(state, key);
     return drain.sinceMillis() == null
         ? Uni.createFrom().item(status(drain, null))
-        : progress(drain, Duration.ZERO, () -> false).map(progress -> status(drain, progress));
+        : progress(call, drain, Duration.ZERO, () -> false).map(progress -> status(drain, progress));
   }
 
-  private Uni<DrainProgress> progress(Drain drain, Duration timeout, BooleanSupplier stopped) {
+  private Uni<DrainProgress> progress(Call call, Drain drain, Duration timeout, BooleanSupplier stopped) {
     var check =
         new ClusterSubscriptions.DrainCheck(
             drain.key().servicePath(), drain.createdRevision(), drain.revision());
     BooleanSupplier abandoned = () -> stopped.getAsBoolean() || !drain.isInEffect(store.local());
     return Uni.createFrom()
         .completionStage(() -> subscribers.awaitConfirmations(check, timeout.toMillis(), abandoned))
-        .map(DrainProgress::of);
+        .flatMap(result -> Subscriber.allOf(call, store.local(), drain.key().namespace(), result.unconfirmed()).map(unconfirmed -> DrainProgress.of(result, unconfirmed)));
   }
 
   /**
@@ -142,6 +147,14 @@ public class DrainService {
         .invoke(state -> requester.requireNotDisplaced(key, state.tree().find(key.path())))
         .map(state ->
             drain.isInEffect(state) ? status(drain, progress) : status(find(state, key), null));
+  }
+
+  private static boolean isLastServing(State state, InstanceKey key) {
+    TrafficStatus traffic = TrafficStatus.find(state, key);
+    return traffic != null
+        && traffic.isServing()
+        && Failover.OWN.includes(Objects.requireNonNull(state.tree().find(key.path())))
+        && TrafficCounts.of(state.tree().find(key.servicePath())).serving() == 1;
   }
 
   private static Drain find(State state, InstanceKey key) {
@@ -162,6 +175,7 @@ public class DrainService {
             since,
             drain.revision(),
             progress,
-            since == null ? null : DownWarning.of(store.local(), drain.key().servicePath())));
+ since == null && isLastServing(store.local(), drain.key()) ? true : null,
+ since == null ? null : DownWarning.of(store.local(), drain.key().servicePath())));
   }
 }

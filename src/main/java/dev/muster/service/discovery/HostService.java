@@ -1,5 +1,10 @@
 package dev.muster.service.discovery;
 
+import dev.muster.error.MusterException;
+import dev.muster.error.ErrorCode;
+import static dev.muster.concurrent.Blocking.await;
+
+
 import static dev.muster.concurrent.Blocking.computeOnWorker;
 
 import dev.muster.access.permission.Address;
@@ -73,11 +78,14 @@ public class HostService {
         .run(() -> queries.readOnWorker(call, options, state -> preview(call, state, address)));
   }
 
-  public Uni<Versioned<MaintenanceChanged>> beginMaintenance(
-      Call call, String address, String reason) {
+  /** Begins a maintenance. Fails if its preview has a warning beyond the expected ones, if given. */
+  public Uni<Versioned<MaintenanceChanged>> beginMaintenance(Call call, String address, String reason, @Nullable List<String> expectedWarnings) {
     return call.perform(Action.MAINTENANCE_PUT, HOSTS)
         .runBlocking(() -> {
-          Updated done = hosts.by(call.actor()).begin(address, reason);
+          if (expectedWarnings != null) {
+ requireExpected(call, address, expectedWarnings);
+ }
+ Updated done = hosts.by(call.actor()).begin(address, reason);
           var preview = computeOnWorker(() -> preview(call, store.local(), done.address()));
           return changed(done, preview.warnings());
         });
@@ -86,6 +94,16 @@ public class HostService {
   public Uni<Versioned<MaintenanceChanged>> endMaintenance(Call call, String address) {
     return call.perform(Action.MAINTENANCE_DELETE, HOSTS)
         .runBlocking(() -> changed(hosts.by(call.actor()).end(address), null));
+  }
+
+  private void requireExpected(Call call, String address, List<String> expected) {
+    State state = await(store.linearizable());
+    List<String> warnings = computeOnWorker(() -> preview(call, state, address)).warnings();
+    if (warnings != null && !expected.containsAll(warnings)) {
+      throw new MusterException(
+          ErrorCode.REVISION_CONFLICT,
+          "The maintenance has not begun, because its effect has changed. " + String.join(" ", warnings));
+    }
   }
 
   private static Host host(String address, Node node) {

@@ -48,17 +48,17 @@ public class ProtectionService {
                 .flatMap(state -> Workers.offload(() -> page(state, cursor))));
   }
 
-  public Uni<Versioned<ZoneProtectionEnded>> endForZone(Call call, String zone) {
+  public Uni<Versioned<ZoneProtectionEnded>> endForZone(Call call, String zone, @Nullable Long sinceMillis) {
     return call.perform(Action.ZONE_PROTECTION_DELETE, ZONES)
         .submit(
-            () -> protections.endForZone(zone),
+            () -> protections.endForZone(zone, sinceMillis),
             revision -> Versioned.at(revision, new ZoneProtectionEnded(zone, revision)));
   }
 
-  public Uni<Versioned<ServiceProtectionEnded>> endForService(Call call, ServiceKey key) {
+  public Uni<Versioned<ServiceProtectionEnded>> endForService(Call call, ServiceKey key, @Nullable Long sinceMillis) {
     return call.perform(Action.PROTECTION_DELETE, key.address())
         .submit(
-            () -> protections.endForService(key.namespace(), key.name()),
+            () -> protections.endForService(key.namespace(), key.name(), sinceMillis),
             revision -> Versioned.at(revision, new ServiceProtectionEnded(key.name(), revision)));
   }
 

@@ -1,5 +1,11 @@
 package dev.muster.service.discovery;
 
+import static dev.muster.concurrent.Blocking.await;
+
+
+import dev.muster.service.Workers;
+import dev.muster.store.core.State;
+import dev.muster.service.config.rollout.ProcessNames;
 import dev.muster.error.ErrorCode;
 import dev.muster.error.MusterException;
 import dev.muster.service.Action;
@@ -35,7 +41,8 @@ public class SubscriberService {
 
   public record Subscriber(
       @Nullable String client,
-      @Schema(enumeration = {"poll", "stream", "read"}) String kind,
+ @Nullable String instance,
+ @Schema(enumeration = {"poll", "stream", "read"}) String kind,
       String address,
       String userAgent,
       String query,
@@ -44,11 +51,23 @@ public class SubscriberService {
       @Nullable Long told,
       boolean connected,
       long heardSecondsAgo) {
-    static Subscriber of(SubscriberStatus status) {
+    /** Describes subscribers, on a worker unless there are none. */
+    static Uni<List<Subscriber>> allOf(Call call, State state, String namespace, List<SubscriberStatus> all) {
+      if (all.isEmpty()) {
+        return Uni.createFrom().item(List.of());
+      }
+      return Workers.offload(() -> {
+        var names = new ProcessNames(call, state, namespace);
+        return all.stream().map(each -> of(each, names)).toList();
+      });
+    }
+
+    private static Subscriber of(SubscriberStatus status, ProcessNames names) {
       ClientIdentity client = status.identity();
       return new Subscriber(
           client.client(),
-          status.kind().text(),
+ names.instanceOf(client.client()),
+ status.kind().text(),
           client.address(),
           client.agent(),
           status.query(),
@@ -73,17 +92,18 @@ public class SubscriberService {
 
   public Uni<Versioned<SubscriberList>> list(Call call, ServiceKey key, int limit) {
     return call.perform(Action.READ, key.address())
-        .submit(
-            () -> cluster.subscribers(path(key), limit),
-            found ->
-                Versioned.at(
-                    store.local().revision(),
-                    new SubscriberList(
-                        key.name(),
-                        found.entries().stream().map(Subscriber::of).toList(),
-                        found.total(),
-                        found.untracked(),
-                        List.copyOf(found.silentNodes()))));
+        .runBlocking(() -> {
+          var found = await(cluster.subscribers(path(key), limit));
+          State state = store.local();
+          return Versioned.at(
+              state.revision(),
+              new SubscriberList(
+                  key.name(),
+                  await(Subscriber.allOf(call, state, key.namespace(), found.entries()).subscribeAsCompletionStage()),
+                  found.total(),
+                  found.untracked(),
+                  List.copyOf(found.silentNodes())));
+        });
   }
 
   /** Records that a client has applied a revision to all its views of the service. */

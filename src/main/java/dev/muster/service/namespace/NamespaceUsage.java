@@ -1,5 +1,7 @@
 package dev.muster.service.namespace;
 
+import dev.muster.error.MusterException;
+import dev.muster.error.ErrorCode;
 import dev.muster.config.change.NamespaceQuota;
 import dev.muster.config.item.ConfigPages;
 import dev.muster.config.item.Configs;
@@ -30,6 +32,17 @@ record NamespaceUsage(int items, int services, @Nullable Long bytes, boolean isF
         countServices(state, namespace, services),
         items.isFiltered() ? null : NamespaceQuota.usedBytes(state, namespace),
         items.isFiltered() || services.isFiltered());
+  }
+
+  /** Fails if a count is not the expected one. Null expects any. */
+  void require(@Nullable Integer expectedItems, @Nullable Integer expectedServices) {
+    if ((expectedItems != null && expectedItems != items)
+        || (expectedServices != null && expectedServices != services)) {
+      throw new MusterException(
+          ErrorCode.REVISION_CONFLICT,
+          "The namespace's contents changed: it has %d item(s) and %d service(s) now."
+              .formatted(items, services));
+    }
   }
 
   private static int countItems(State state, String namespace, Visibility visibility) {

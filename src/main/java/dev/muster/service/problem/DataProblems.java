@@ -87,7 +87,8 @@ final class DataProblems {
     ChangeRollout.listAll(state).forEach(rollout -> addRollout(rollout, earlierWaits));
     for (var rejection : Rejections.find(store, state, new RegisteredInstances())) {
       var first = rejection.failures().get(0);
-      String detail = first.client() + ": " + first.detail();
+      var instance = rejection.firstInstance();
+      String detail = (instance == null ? first.client() : instance.id()) + ": " + first.detail();
       Finding problem = ProblemKind.CONFIG_REJECTED.at(rejection.namespace(), "", detail);
       found.add(problem.ofChange(List.of(rejection.item()), 0).affecting(rejection.applications()));
     }

@@ -1,5 +1,6 @@
 package dev.muster.service.supervision;
 
+import dev.muster.service.config.rollout.ProcessNames;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.muster.access.role.Roles;
@@ -133,7 +134,7 @@ public class ApplicationService {
                   .filter(Objects::nonNull)
                   .distinct()
                   .toList();
-          return ApplicationTraffic.of(traffic, new Traffic.Key(namespace, name), clients);
+          return ApplicationTraffic.of(traffic, new Traffic.Key(namespace, name), clients, new ProcessNames(call, state, namespace));
         };
     return call.list(Addresses.configs(NamespaceChecks.requireName(namespace)))
         .run(() -> queries.readOnWorker(call, options, reader));

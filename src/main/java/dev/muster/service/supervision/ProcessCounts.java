@@ -5,7 +5,7 @@ import dev.muster.supervision.run.Status;
 import java.util.Collections;
 import java.util.List;
 
-/** The number of an application's processes, and of those with each status. */
+/** The number of an application's processes, and of those with each status or a failed instance. */
 public record ProcessCounts(
     int total,
     int current,
@@ -15,7 +15,8 @@ public record ProcessCounts(
     int behind,
     int rollingOut,
     int rejecting,
-    int denied) {
+    int denied,
+ int unhealthy) {
   static ProcessCounts of(List<ProcessStatus> processes) {
     List<Status> all = processes.stream().map(ProcessStatus::status).toList();
     return new ProcessCounts(
@@ -27,6 +28,7 @@ public record ProcessCounts(
         Collections.frequency(all, Status.BEHIND),
         Collections.frequency(all, Status.ROLLING_OUT),
         Collections.frequency(all, Status.REJECTING),
-        Collections.frequency(all, Status.DENIED));
+        Collections.frequency(all, Status.DENIED),
+        (int) processes.stream().map(ProcessStatus::instance).filter(each -> each != null && each.criticalSinceMillis() != null && !each.isDrained()).count());
   }
 }

@@ -212,9 +212,9 @@ public class TreeService {
   }
 
   public Uni<Versioned<NodeDeleted>> delete(
-      Call call, Path path, boolean recursive, Precondition precondition) {
+      Call call, Path path, boolean recursive, Precondition precondition, @Nullable Long unchangedSince) {
     Supplier<CompletionStage<Reply.Done>> submit =
-        () -> call.fenced(tree, RawTree::new).delete(path, recursive, precondition);
+        () -> call.fenced(tree, RawTree::new).delete(path, recursive, precondition, unchangedSince);
     Predicate<State> isPrivate = state -> PrivateZnodes.affectedByDelete(state, path, recursive);
     return perform(call, Action.NODE_DELETE, Verb.WRITE, path)
         .run(() ->

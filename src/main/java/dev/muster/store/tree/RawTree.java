@@ -151,15 +151,19 @@ public final class RawTree {
    * Deletes a node.
    *
    * @param recursive whether to delete its descendants too; otherwise it must have no children
+   * @param unchangedSince a revision after which neither it nor a descendant may have changed
    * @throws MusterException if the path is in a reserved branch
    */
   public CompletableFuture<Reply.Done> delete(
-      Path path, boolean recursive, Precondition precondition) {
+      Path path, boolean recursive, Precondition precondition, @Nullable Long unchangedSince) {
     requireUnreserved(path);
-    List<Guard> guards =
-        precondition instanceof Precondition.Modified modified
-            ? List.of(new Guard.Modified(path, modified.revision()))
-            : List.of();
+    List<Guard> guards = new ArrayList<>();
+    if (precondition instanceof Precondition.Modified modified) {
+      guards.add(new Guard.Modified(path, modified.revision()));
+    }
+    if (unchangedSince != null) {
+      guards.add(new Guard.Unchanged(path, unchangedSince));
+    }
     Change change = recursive ? new Change.DeleteSubtree(path) : new Change.Delete(path);
     return store
         .submit(new Command.Transact(guards, List.of(change)))

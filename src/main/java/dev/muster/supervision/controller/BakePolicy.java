@@ -167,8 +167,8 @@ record BakePolicy(Trial trial, long overMillis, Set<Cohort> ranBefore, Set<Strin
 
   /** A rollback's reason is stored in the history, and a client's message may quote a secret. */
   @Override
-  public Reason describe(Failure rejection, String items) {
-    return ReasonKind.REJECTED_BY.of(rejection.client());
+  public Reason describe(Failure rejection, String process, String items) {
+ return ReasonKind.REJECTED_BY.of(process);
   }
 
   /**
@@ -273,7 +273,7 @@ record BakePolicy(Trial trial, long overMillis, Set<Cohort> ranBefore, Set<Strin
         .filter(each ->
             each.use() == Use.REJECTED && !each.run().isReader() && !cohort.has(Standing.TRYING))
         .findFirst()
-        .map(each -> Objection.Kind.INCONCLUSIVE.because(ReasonKind.REJECTED_BY.of(each.client())));
+        .map(each -> Objection.Kind.INCONCLUSIVE.because(ReasonKind.REJECTED_BY.of(each.name())));
   }
 
   private List<Objection> objections(Findings findings) {

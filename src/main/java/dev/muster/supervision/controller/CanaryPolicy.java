@@ -132,8 +132,8 @@ public record CanaryPolicy(Trial trial) implements Policy {
   }
 
   @Override
-  public Reason describe(Failure rejection, String items) {
+  public Reason describe(Failure rejection, String process, String items) {
     String sentence = rejection.detail() + (rejection.detail().endsWith(".") ? "" : ".");
-    return ReasonKind.CLIENT_MESSAGE.of(rejection.client(), rejection.client() + items, sentence);
+    return ReasonKind.CLIENT_MESSAGE.of(rejection.client(), process + items, sentence);
   }
 }

@@ -1,5 +1,7 @@
 package dev.muster.supervision.controller;
 
+import dev.muster.supervision.run.Failure;
+import java.util.stream.Stream;
 import dev.muster.config.application.process.RegisteredInstance;
 import dev.muster.config.rollout.ChangeRollout;
 import dev.muster.config.rollout.Cohort;
@@ -42,7 +44,7 @@ public record CanaryProgress(
    *
    * @param items the changed items that it is known to read
    * @param clients what each has made of the canary, if it still runs or has rejected it
-   * @param healthy how many healthy instances have received the canary
+   * @param healthy how many healthy instances have received the canary, and not rejected it
    * @param unhealthy how many instances have received it, then turned critical and stayed so
    * @param processes how many run
    * @param using how many of them use all of the change, even if it has been taken from them
@@ -66,8 +68,7 @@ public record CanaryProgress(
     }
   }
 
-  /** A client's report that it cannot use an item of the canary. */
-  public record CanaryFailure(String client, String item, String reason) {}
+  
 
   /** Reads every process and every delivery record of the canary, so it can be slow. */
   public static CanaryProgress of(
@@ -119,8 +120,8 @@ public record CanaryProgress(
               items,
               clients,
               runs.instanceCount(name),
-              canaries(own, Condition.HEALTHY),
-              canaries(own, Condition.CRITICAL),
+              canaries(own.stream().filter(each -> each.use() != Use.REJECTED), Condition.HEALTHY),
+              canaries(own.stream(), Condition.CRITICAL),
               running.size(),
               (int) running.stream().filter(each -> each.isCanary() && each.usesChange()).count(),
               names(running, isManaged.negate().and(each -> needsRestart(each, rollout))),
@@ -167,18 +168,16 @@ public record CanaryProgress(
         && member.exposure().restart() == Member.Restart.APPLIES_LATEST;
   }
 
-  private static int canaries(List<Member> members, Condition condition) {
-    return members.stream()
+  private static int canaries(Stream<Member> members, Condition condition) {
+ return members
         .filter(each -> each.use() != Use.NONE && each.condition() == condition)
         .mapToInt(each -> each.run().health().instanceCount())
         .sum();
   }
 
   /** Returns the failures that clients have reported, by item and client. */
-  public static List<CanaryFailure> failures(State state, ChangeRollout rollout) {
-    return Runs.failures(state, rollout.namespace(), Trial.of(state, rollout).revisions()).stream()
-        .map(each -> new CanaryFailure(each.client(), each.item(), each.detail()))
-        .toList();
+  public static List<Failure> failures(State state, ChangeRollout rollout) {
+    return Runs.failures(state, rollout.namespace(), Trial.of(state, rollout).revisions());
   }
 
   /** Returns {@link #wasTried} as the test that a promotion takes. */

@@ -30,8 +30,8 @@ interface Policy extends EvidenceRules {
   /** Explains that a cohort is not well, or else that it has not restarted. */
   Reason describeUnused(CohortFindings cohort, boolean isUnwell);
 
-  /** Describes a client's rejection of some items. */
-  Reason describe(Failure rejection, String items);
+  /** Describes the rejection of some items by the process with this name. */
+  Reason describe(Failure rejection, String process, String items);
 
   /** Returns whether enough processes are back to risk the change again. */
   boolean hasCapacity(CohortFindings cohort, Retest retest);

@@ -1,5 +1,6 @@
 package dev.muster.supervision.controller;
 
+import dev.muster.supervision.controller.evidence.Member;
 import dev.muster.config.reason.Reason;
 import dev.muster.config.reason.ReasonKind;
 import dev.muster.config.rollout.Cohort;
@@ -44,14 +45,20 @@ final class Reports {
       return null;
     }
     Failure first = failures.get(0);
+    String process =
+        evidence.members().stream()
+            .filter(each -> each.client().equals(first.client()))
+            .map(Member::name)
+            .findFirst()
+            .orElse(first.client());
     SortedSet<String> suspects = new TreeSet<>();
     failures.forEach(each -> suspects.add(each.item()));
     String items = trial.revisions().size() == 1 ? "" : " (" + reportedItems(first, failures) + ")";
     return new Halt(
         ReasonKind.REJECTED
             .of(Wording.processes(clients.size()))
-            .and(policy.describe(first, items))
-            .and(Clues.log(first.client(), first.firstMillis())),
+            .and(policy.describe(first, process, items))
+            .and(Clues.log(process, first.firstMillis())),
         Reason.NONE,
         suspects,
         Set.of(new RolloutCondition(RolloutCondition.Type.REJECTED_BY, first.client())));

@@ -1,5 +1,6 @@
 package dev.muster.supervision.run;
 
+import org.jspecify.annotations.Nullable;
 import dev.muster.config.application.process.ClientProcess;
 import dev.muster.config.application.process.Processes;
 import dev.muster.config.application.process.RegisteredInstance;
@@ -25,13 +26,15 @@ public final class Rejections {
    *
    * @param applications those of the processes, as far as they are known
    * @param failures one per client, sorted by name; never empty
+   * @param firstInstance the instance that names the first failure's process, if it has one
    */
   public record Rejection(
       String namespace,
       String item,
       long revision,
       SortedSet<String> applications,
-      List<Failure> failures) {}
+      List<Failure> failures,
+ @Nullable RegisteredInstance firstInstance) {}
 
   /** Visits every item that has delivery records, so call it on a worker. */
   public static List<Rejection> find(
@@ -77,7 +80,9 @@ public final class Rejections {
       }
     }
     applications.remove("");
-    return new Rejection(namespace, item, revision, applications, failures);
+    RegisteredInstance first =
+        failures.isEmpty() ? null : runs.processes().onlyInstanceOf(failures.get(0).client());
+    return new Rejection(namespace, item, revision, applications, failures, first);
   }
 
   /**

@@ -1,5 +1,7 @@
 package dev.muster.supervision.run;
 
+import dev.muster.config.rollout.ChangeRollout;
+import java.util.HashMap;
 import dev.muster.config.application.process.ClientProcess;
 import dev.muster.config.application.process.ProcessRecord;
 import dev.muster.config.application.process.ProcessRecord.Kind;
@@ -59,6 +61,26 @@ public final class Runs {
     List<Failure> failures = new ArrayList<>();
     revisions.forEach((item, revision) -> failures.addAll(reader.failures(item, revision)));
     return failures;
+  }
+
+  /**
+   * Returns, by client, the items whose published revision or whose rollout's canary it has last
+   * reported as failed. A halt takes the canary from the client, but its rejection stands.
+   */
+  public static Map<String, SortedSet<String>> rejectedItems(State state, String namespace) {
+    Map<String, Long> published = new HashMap<>();
+    mayBeRejected(state, namespace)
+        .forEach(item -> published.put(item, Configs.revision(state, Configs.path(namespace, item))));
+    Map<String, Long> canaries = new HashMap<>();
+    ChangeRollout.list(state, namespace).stream()
+        .flatMap(rollout -> rollout.items().stream())
+        .forEach(part -> canaries.put(part.item(), part.revision()));
+    return Stream.of(published, canaries)
+        .flatMap(revisions -> failures(state, namespace, revisions).stream())
+        .collect(
+            Collectors.groupingBy(
+                Failure::client,
+                Collectors.mapping(Failure::item, Collectors.toCollection(TreeSet::new))));
   }
 
   /** Returns the items whose published revision has failed at a client, even if only at first. */

@@ -161,7 +161,7 @@ class AdministratorsTest {
   }
 
   private CompletableFuture<Long> revoke(String token) {
-    return tokens.delete(token, EVENT);
+    return tokens.delete(token, new Precondition.None(), EVENT);
   }
 
   private CompletableFuture<Users.Written> putUser(String role, @Nullable Boolean disabled) {

@@ -131,9 +131,9 @@ class TokensTest {
   void rejectsDeletedAndExpiredTokens() {
     String deleted = create("deleted", null);
     String expiring = create("expiring", 60L);
-    get(tokens.delete("deleted", EVENT));
+    get(tokens.delete("deleted", new Precondition.None(), EVENT));
     assertRejected(ErrorCode.INVALID_TOKEN, () -> tokens.authenticate(deleted));
-    assertRejected(ErrorCode.UNKNOWN_TOKEN, () -> get(tokens.delete("deleted", EVENT)));
+    assertRejected(ErrorCode.UNKNOWN_TOKEN, () -> get(tokens.delete("deleted", new Precondition.None(), EVENT)));
 
     now += 59_999;
     assertEquals("expiring", tokens.authenticate(expiring).name());
@@ -180,7 +180,7 @@ class TokensTest {
     assertEquals(List.of("admin"), tokens.authenticate(first).roles());
     assertRejected(ErrorCode.INVALID_TOKEN, () -> tokens.authenticate(late));
 
-    get(tokens.delete("admin", EVENT));
+    get(tokens.delete("admin", new Precondition.None(), EVENT));
     assertFalse(
         get(tokens.createFirst(first, () -> saved.add(first))), "a deleted token is not recreated");
   }
@@ -223,7 +223,7 @@ class TokensTest {
     get(roles.put(role("web", Verb.READ, "/"), ANY, EVENT));
     create("web-1", null, "web");
     assertRejected(ErrorCode.ROLE_IN_USE, () -> get(roles.delete("web", ANY, EVENT)));
-    get(tokens.delete("web-1", EVENT));
+    get(tokens.delete("web-1", new Precondition.None(), EVENT));
     get(roles.delete("web", ANY, EVENT));
     assertRejected(ErrorCode.UNKNOWN_ROLE, () -> get(roles.delete("web", ANY, EVENT)));
     assertRejected(ErrorCode.BUILT_IN_ROLE, () -> get(roles.delete("admin", ANY, EVENT)));

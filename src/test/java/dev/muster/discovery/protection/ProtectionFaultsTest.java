@@ -167,7 +167,7 @@ class ProtectionFaultsTest extends LeaseFixture {
       advance(STEP);
     }
     assertTrue(protectedCount() < 8_000, "some marks are still pending");
-    new ProtectionControl(store).endForService("default", SERVICE).join();
+    new ProtectionControl(store).endForService("default", SERVICE, null).join();
     advance(30_000);
     assertNull(protectionNode());
     assertEquals(0, instances().count(), "all grace periods have ended");

@@ -316,7 +316,7 @@ class AuthorizationTest {
     if (expires) {
       server.now.addAndGet(TimeUnit.HOURS.toMillis(1));
     } else {
-      server.tokens.delete("web", OPERATION).get(60, TimeUnit.SECONDS);
+      server.tokens.delete("web", new Precondition.None(), OPERATION).get(60, TimeUnit.SECONDS);
     }
     await(states, KeeperState.AuthFailed);
   }

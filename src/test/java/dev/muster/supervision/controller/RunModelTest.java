@@ -230,9 +230,9 @@ class RunModelTest extends SupervisedFleet {
       fleet.failToStart(build);
       run(10 * SECOND);
     }
-    List<CanaryProgress.CanaryFailure> failures =
+    var failures =
         CanaryProgress.failures(fleet.store.local(), fleet.rollout());
-    assertEquals(isSecret, failures.get(0).reason().contains("not stored"));
+    assertEquals(isSecret, failures.get(0).detail().contains("not stored"));
     assertEquals(effect != Effect.GOOD, fleet.rollout().first().isHalted(), fleet::outcome);
   }
 }

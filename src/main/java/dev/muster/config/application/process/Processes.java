@@ -210,6 +210,13 @@ public final class Processes {
     return byClient.getOrDefault(client, List.of());
   }
 
+  /** Returns a client's instance, whose ID names the process, or null if it has none or several. */
+  public @Nullable RegisteredInstance onlyInstanceOf(String client) {
+    List<RegisteredInstance> own =
+        ofClient(client).stream().flatMap(each -> each.instances().stream()).distinct().toList();
+    return own.size() == 1 ? own.get(0) : null;
+  }
+
   /** Returns the process in which a client reads an item, or else its first one, or null. */
   public @Nullable ClientProcess find(String client, String item) {
     List<ClientProcess> own = ofClient(client);

@@ -207,7 +207,7 @@ class AgentWriteRoutes implements ConsulRoutes {
             .endMaintenance(exchange.call(), node)
             .onFailure(failure -> Errors.of(failure).code() == ErrorCode.UNKNOWN_HOST)
             .recoverWithNull()
-        : hosts.beginMaintenance(exchange.call(), node, reason);
+        : hosts.beginMaintenance(exchange.call(), node, reason, null);
   }
 
   /** Returns the reason for enabling maintenance, or an empty string to disable it. */

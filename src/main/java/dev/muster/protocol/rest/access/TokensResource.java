@@ -1,6 +1,9 @@
 package dev.muster.protocol.rest.access;
 
+import dev.muster.protocol.rest.binding.ApiHeader;
+import dev.muster.protocol.rest.binding.Accepts;
 import static dev.muster.protocol.rest.binding.CurrentRequest.call;
+import static dev.muster.protocol.rest.binding.CurrentRequest.precondition;
 
 import dev.muster.access.token.Tokens;
 import dev.muster.protocol.http.HttpResult;
@@ -60,7 +63,8 @@ public class TokensResource {
   @Path("/{token}")
   @Operation(operationId = "deleteToken", summary = "Revoke and delete a token")
   @Performs(Action.TOKEN_DELETE)
+@Accepts(ApiHeader.IF_MATCH)
   public Uni<Versioned<Deleted>> delete(@RestPath String token) {
-    return tokens.delete(call(), token);
+    return tokens.delete(call(), token, precondition());
   }
 }

@@ -1,6 +1,7 @@
 package dev.muster.protocol.rest.coordination;
 
 import static dev.muster.protocol.rest.binding.CurrentRequest.call;
+import static dev.muster.protocol.rest.binding.CurrentRequest.precondition;
 
 import dev.muster.coordination.PrimitiveKey;
 import dev.muster.coordination.recipe.Barriers;
@@ -84,8 +85,8 @@ public class BarriersResource {
       operationId = "liftBarrier",
       summary = "Lifts a barrier and releases all waiters (idempotent)")
   @Performs(Action.BARRIER_DELETE)
-  @Accepts(ApiHeader.FENCE)
+@Accepts({ApiHeader.FENCE, ApiHeader.IF_MATCH})
   public Uni<Versioned<BarrierStatus>> lift(@BeanParam BarrierPath path) {
-    return barriers.lift(call(), path.key());
+    return barriers.lift(call(), path.key(), precondition());
   }
 }

@@ -1,5 +1,7 @@
 package dev.muster.protocol.rest.discovery;
 
+import java.util.List;
+import org.jspecify.annotations.Nullable;
 import static dev.muster.protocol.rest.binding.CurrentRequest.call;
 
 import dev.muster.discovery.DiscoveryLimits;
@@ -34,7 +36,8 @@ public class HostsResource {
   }
 
   public record Maintenance(
-      @Schema(minLength = 1, maxLength = DiscoveryLimits.MAINTENANCE_BYTES_MAX) String reason) {}
+      @Schema(minLength = 1, maxLength = DiscoveryLimits.MAINTENANCE_BYTES_MAX) String reason,
+ @Nullable List<String> expectedWarnings) {}
 
   @GET
   @Operation(operationId = "listHosts", summary = "List hosts in maintenance")
@@ -59,7 +62,7 @@ public class HostsResource {
       summary = "Take a host's current and future instances out of traffic")
   @Performs(Action.MAINTENANCE_PUT)
   public Uni<Versioned<MaintenanceChanged>> begin(@RestPath String address, Maintenance body) {
-    return hosts.beginMaintenance(call(), address, body.reason());
+    return hosts.beginMaintenance(call(), address, body.reason(), body.expectedWarnings());
   }
 
   @DELETE

@@ -1,5 +1,8 @@
 package dev.muster.protocol.rest.discovery;
 
+import org.jspecify.annotations.Nullable;
+import org.jboss.resteasy.reactive.RestQuery;
+import org.eclipse.microprofile.openapi.annotations.parameters.Parameter;
 import static dev.muster.protocol.rest.binding.CurrentRequest.call;
 
 import dev.muster.protocol.rest.binding.PageParams;
@@ -40,7 +43,7 @@ public class ZonesResource {
       operationId = "endProtectionOfZone",
       summary = "End a zone's mass-failure protection, so unresponsive instances expire")
   @Performs(Action.ZONE_PROTECTION_DELETE)
-  public Uni<Versioned<ZoneProtectionEnded>> endProtection(@RestPath String zone) {
-    return protection.endForZone(call(), zone);
+  public Uni<Versioned<ZoneProtectionEnded>> endProtection(@RestPath String zone, @Parameter(description = "Requires that the protection has this `sinceMillis`") @RestQuery @Nullable Long sinceMillis) {
+    return protection.endForZone(call(), zone, sinceMillis);
   }
 }

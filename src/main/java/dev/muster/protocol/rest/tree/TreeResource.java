@@ -213,12 +213,13 @@ public class TreeResource {
   @Accepts({ApiHeader.IF_MATCH, ApiHeader.FENCE})
   public Uni<Versioned<NodeDeleted>> delete(
       @BeanParam NodePath path,
-      @Parameter(description = "Also deletes the descendants") @RestQuery boolean recursive) {
-    Precondition precondition = precondition();
-    if (precondition instanceof Precondition.Absent) {
+      @Parameter(description = "Also deletes the descendants") @RestQuery boolean recursive,
+ @Parameter(description = "Requires that the node's `subtreeRevision` is at most this") @RestQuery @Nullable Long unchangedSince) {
+ Precondition precondition = precondition();
+ if (precondition instanceof Precondition.Absent) {
       throw new MusterException(
           ErrorCode.INVALID_HEADER, "'If-None-Match: *' cannot be used with DELETE.");
     }
-    return tree.delete(call(), path.parse(), recursive, precondition);
+    return tree.delete(call(), path.parse(), recursive, precondition, unchangedSince);
   }
 }

@@ -1,5 +1,7 @@
 package dev.muster.service.config.delivery;
 
+import java.util.Collections;
+import java.util.SortedSet;
 import static dev.muster.concurrent.Blocking.await;
 
 import dev.muster.access.permission.Address;
@@ -202,8 +204,9 @@ public class ListenerService {
       long heardSecondsAgo,
       int follows,
       int behind,
-      List<ClientSubscription> some) {
-    static ClientStatus of(ClientSummary client, ProcessLink link, State state) {
+ List<String> rejected,
+ List<ClientSubscription> some) {
+ static ClientStatus of(ClientSummary client, ProcessLink link, List<String> rejected, State state) {
       return new ClientStatus(
           client.identity().client(),
           link.application(),
@@ -218,7 +221,8 @@ public class ListenerService {
           TimeUnit.MILLISECONDS.toSeconds(client.lastSeen().idleMillis()),
           client.watching(),
           client.behind(),
-          client.sample().stream().map(watch -> ClientSubscription.of(watch, state)).toList());
+ rejected,
+ client.sample().stream().map(watch -> ClientSubscription.of(watch, state)).toList());
     }
   }
 
@@ -355,7 +359,8 @@ public class ListenerService {
     State state = store.local();
     Map<String, Processes> byNamespace = new HashMap<>();
     Function<String, Processes> join = name -> Processes.of(state, name, new RegisteredInstances());
-    List<ClientStatus> clients = new ArrayList<>();
+    Map<String, Map<String, SortedSet<String>>> rejections = new HashMap<>();
+ List<ClientStatus> clients = new ArrayList<>();
     for (ClientSummary client : found.entries()) {
       String name = client.identity().client();
       ProcessLink link = ProcessLink.NONE;
@@ -369,7 +374,19 @@ public class ListenerService {
                   segments[2]);
         }
       }
-      clients.add(ClientStatus.of(client, link, state));
+      List<String> rejected =
+          client.sample().stream()
+              .map(watch -> watch.path().split("/", 4)[2])
+              .distinct()
+              .flatMap(namespace ->
+                  rejections
+                      .computeIfAbsent(namespace, first -> Runs.rejectedItems(state, first))
+                      .getOrDefault(name, Collections.emptySortedSet())
+                      .stream()
+                      .filter(item -> visibility.includesItem(namespace, item))
+                      .map(item -> namespace + "/" + item))
+              .toList();
+      clients.add(ClientStatus.of(client, link, rejected, state));
     }
     return Versioned.at(
         state.revision(),

@@ -1,5 +1,6 @@
 package dev.muster.service.config.delivery;
 
+import dev.muster.service.config.rollout.ProcessNames;
 import dev.muster.access.permission.Verb;
 import dev.muster.config.WriteResult;
 import dev.muster.config.delivery.Deliveries;
@@ -111,7 +112,8 @@ public class ReportService {
 
   /** A client's latest delivery, followed by its earlier ones. */
   public record ClientReport(
-      String client,
+ String client,
+ @Nullable String instance,
       long revision,
       String result,
       @Nullable String failure,
@@ -295,8 +297,8 @@ public class ReportService {
                     Math.max(
                         lastChange(state, reports),
                         lastChange(state, Rollouts.path(key.namespace()))));
-            return Observation.of(version, () -> page(state, key, filter, cursor, version))
-                .slowIf(Deliveries.isExpensiveToScan(state, key.namespace(), key.name()));
+            return Observation.of(version, () -> page(call, state, key, filter, cursor, version))
+.slowIf(true);
           }
 
           @Override
@@ -316,7 +318,7 @@ public class ReportService {
   }
 
   private static ReportPage page(
-      State state, ItemKey key, ReportFilter filter, Cursor cursor, long version) {
+Call call, State state, ItemKey key, ReportFilter filter, Cursor cursor, long version) {
     long current = Configs.revision(state, key.path());
     List<Recipient> recipients = Deliveries.recipients(state, key.namespace(), key.name());
     NavigableMap<String, Recipient> byClient = new TreeMap<>();
@@ -326,11 +328,12 @@ public class ReportService {
     List<DeliveryRecord> latest = recipients.stream().map(Recipient::last).toList();
     Rollout rollout = Rollouts.find(state, key.namespace(), key.name());
     KeyDisclosure disclosure = new KeyDisclosure(state, key.namespace(), key.name());
-    return cursor.<Recipient, ClientReport, ReportPage>page(
+    var names = new ProcessNames(call, state, key.namespace());
+ return cursor.<Recipient, ClientReport, ReportPage>page(
         byClient,
         (client, each) ->
             filter.matches(each, isBehind.test(each.last()))
-                ? describe(each, disclosure.filter(each.last().keys()), isBehind.test(each.last()))
+                ? describe(each, names, disclosure.filter(each.last().keys()), isBehind.test(each.last()))
                 : null,
         (page, next) ->
             new ReportPage(
@@ -346,11 +349,12 @@ public class ReportService {
                 version));
   }
 
-  private static ClientReport describe(Recipient recipient, UnusedKeys keys, boolean isBehind) {
+  private static ClientReport describe(Recipient recipient, ProcessNames names, UnusedKeys keys, boolean isBehind) {
     DeliveryStatus last = DeliveryStatus.of(recipient.last());
     return new ClientReport(
         recipient.client(),
-        last.revision,
+ names.instanceOf(recipient.client()),
+ last.revision,
         last.result,
         last.failure,
         keys.restart(),

@@ -1,5 +1,7 @@
 package dev.muster.service.config.review;
 
+import dev.muster.service.config.rollout.ProcessNames;
+import dev.muster.supervision.run.Failure;
 import dev.muster.config.application.process.Processes;
 import dev.muster.config.change.source.Overtaking;
 import dev.muster.config.delivery.CanaryKeys;
@@ -18,7 +20,7 @@ import dev.muster.service.config.rollout.RolloutSummary;
 import dev.muster.store.core.State;
 import dev.muster.store.replicated.ClusterClock;
 import dev.muster.supervision.controller.CanaryProgress;
-import dev.muster.supervision.controller.CanaryProgress.CanaryFailure;
+
 import dev.muster.supervision.run.Runs;
 import java.time.Instant;
 import java.util.List;
@@ -45,6 +47,9 @@ public record ChangeProgress(
     long revision) {
   private static final int FAILURES_MAX = 100;
 
+  /** A client's report that it cannot use an item of the canary. */
+  public record CanaryFailure(String client, @Nullable String instance, String item, String reason) {}
+
   /** Describes a change whose rollout is running, paused or halted. Call it on a worker. */
   static ChangeProgress rollingOut(
       Call call,
@@ -63,7 +68,7 @@ public record ChangeProgress(
     List<String> overtakes =
         overtaken.values().stream().distinct().filter(visible::includesItem).toList();
     List<CanaryFailure> failures =
-        onlyVisible(CanaryProgress.failures(state, rollout), state, namespace, visible);
+        onlyVisible(CanaryProgress.failures(state, rollout), call, state, namespace, visible);
     CanaryKeys keys = CanaryKeys.of(state, namespace, rollout.items());
     return new ChangeProgress(
         namespace,
@@ -94,8 +99,7 @@ public record ChangeProgress(
             .filter(visible::includes)
             .toList();
     ChangeRecord.Canary aborted = published == 0 ? request.endedCanary(state, namespace) : null;
-    List<CanaryFailure> failures =
-        aborted == null
+    List<Failure> failures = aborted == null
             ? List.of()
             : abortedFailures(state, namespace, request, aborted.revision());
     String why =
@@ -109,7 +113,7 @@ public record ChangeProgress(
         /* overtakes= */ List.of(),
         /* rollout= */ null,
         /* applications= */ List.of(),
-        onlyVisible(failures, state, namespace, visible),
+        onlyVisible(failures, call, state, namespace, visible),
         /* buildKeys= */ List.of(),
         /* unreadKeys= */ List.of(),
         why,
@@ -121,25 +125,25 @@ public record ChangeProgress(
 
   /** Keeps the first reports of the clients whose applications the caller may see. */
   private static List<CanaryFailure> onlyVisible(
-      List<CanaryFailure> failures, State state, String namespace, VisibleApplications visible) {
+      List<Failure> failures, Call call, State state, String namespace, VisibleApplications visible) {
     return failures.stream()
         .filter(failure ->
             Processes.of(state, namespace, new RegisteredInstances())
                 .applicationsOf(failure.client())
                 .stream()
                 .allMatch(visible::includes))
-        .limit(FAILURES_MAX)
+ .limit(FAILURES_MAX)
+ .map(each -> new CanaryFailure(each.client(), new ProcessNames(call, state, namespace).instanceOf(each.client()), each.item(), each.detail()))
         .toList();
   }
 
   /** Returns the reports on an aborted canary, for as long as delivery records are retained. */
-  private static List<CanaryFailure> abortedFailures(
+  private static List<Failure> abortedFailures(
       State state, String namespace, ChangeRequest request, long revision) {
     return request
         .itemNames()
         .flatMap(item ->
-            Runs.failures(state, namespace, Map.of(item, revision)).stream()
-                .map(each -> new CanaryFailure(each.client(), item, each.detail())))
+            Runs.failures(state, namespace, Map.of(item, revision)).stream())
         .limit(FAILURES_MAX)
         .toList();
   }

@@ -1,5 +1,6 @@
 package dev.muster.service.config.rollout;
 
+import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import dev.muster.service.config.VisibleApplications;
 import dev.muster.supervision.controller.CanaryProgress;
 import dev.muster.supervision.controller.CanaryProgress.ApplicationProgress;
@@ -11,7 +12,8 @@ import org.jspecify.annotations.Nullable;
 public record CanaryApplication(
     String name,
     List<String> items,
-    int received,
+ @Schema(enumeration = {"failing", "not-tried", "needs-restart", "applied", "healthy", "received"}) String verdict,
+ int received,
     int applied,
     int needsRestart,
     int failed,
@@ -36,6 +38,7 @@ public record CanaryApplication(
     return new CanaryApplication(
         application.name(),
         application.items().stream().filter(visible::includesItem).toList(),
+ verdict(application),
         application.count(use -> !use.isReported()),
         application.count(Use::isApplied),
         application.count(Use.NEEDS_RESTART::equals),
@@ -47,5 +50,22 @@ public record CanaryApplication(
         application.using(),
         application.restart(),
         application.restarting().isEmpty() ? null : application.restarting());
+  }
+
+  /** Returns the strongest claim that the application's reports and instances support. */
+  private static String verdict(ApplicationProgress application) {
+    if (application.count(Use.REJECTED::equals) + application.unhealthy() > 0) {
+      return "failing";
+    }
+    if (application.clients().isEmpty()) {
+      return "not-tried";
+    }
+    if (application.count(Use.NEEDS_RESTART::equals) > 0) {
+      return "needs-restart";
+    }
+    if (application.count(use -> !use.isReported()) == 0) {
+      return "applied";
+    }
+    return application.healthy() > 0 ? "healthy" : "received";
   }
 }

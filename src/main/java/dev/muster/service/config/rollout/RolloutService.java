@@ -1,5 +1,7 @@
 package dev.muster.service.config.rollout;
 
+import dev.muster.service.Workers;
+import java.util.SortedSet;
 import dev.muster.config.WriteResult;
 import dev.muster.config.change.RolloutWriter;
 import dev.muster.config.delivery.CanaryKeys;
@@ -59,7 +61,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ThreadLocalRandom;
-import java.util.function.BiFunction;
+
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -105,7 +107,8 @@ public class RolloutService {
   public record RolloutDetail(
       String namespace,
       RolloutSummary rollout,
-      int received,
+ List<String> targets,
+ int received,
       int applied,
       int needsRestart,
       int failed,
@@ -206,19 +209,18 @@ public class RolloutService {
       long base,
       Precondition precondition,
       WriteOptions options) {
-    return write(
-        call,
-        Action.ROLLOUT_PUT,
+    return writePlan(
+call, Action.ROLLOUT_PUT,
         key,
         options,
-        spec.count() != null,
-        (writer, watchers) -> {
+ spec,
+ (writer, resolved, watchers) -> {
           Publication publication = call.publication(options);
           RolloutPlan fallback = DefaultRollout.of(store.local(), key.namespace());
           if (fallback == null && !spec.hasTargets()) {
             throw noTargets();
           }
-          RolloutPlan plan = spec.initialPlan(fallback, watchers, publication.message());
+          RolloutPlan plan = resolved.initialPlan(fallback, watchers, publication.message());
           return writer.put(
               key.namespace(), key.name(), content, plan, base, publication, precondition);
         });
@@ -230,35 +232,29 @@ public class RolloutService {
       throw noTargets();
     }
     String message = call.publication().message();
-    return write(
-        call,
-        Action.ROLLOUT_CHANGE,
+    return writePlan(
+call, Action.ROLLOUT_CHANGE,
         key,
         WriteOptions.NONE,
-        spec.count() != null,
-        (writer, watchers) ->
+ spec,
+ (writer, resolved, watchers) ->
             writer.updatePlan(
                 key.namespace(),
                 key.name(),
-                plan -> spec.applyTo(plan, watchers, message),
+                plan -> resolved.applyTo(plan, watchers, message),
                 precondition));
   }
 
   public Uni<Versioned<ItemWritten>> promote(
       Call call, ItemKey key, Precondition precondition, WriteOptions options) {
     return write(
-        call,
-        Action.ROLLOUT_PROMOTE,
-        key,
-        options,
-        false,
-        (writer, _) ->
-            writer.promote(
+ call, Action.ROLLOUT_PROMOTE, key, options,
+ writer -> Uni.createFrom().completionStage(() -> writer.promote(
                 key.namespace(),
                 key.name(),
                 call.publication(options),
                 precondition,
-                CanaryProgress.trialCheck(new RegisteredInstances())));
+                CanaryProgress.trialCheck(new RegisteredInstances()))));
   }
 
   /** Returns all clients to the published content. */
@@ -277,28 +273,46 @@ public class RolloutService {
         .withAuthorizer(call.publishAuthorizer(key.namespace()));
   }
 
-  private Uni<Versioned<ItemWritten>> write(
-      Call call,
-      Action action,
-      ItemKey key,
-      WriteOptions options,
-      boolean needsWatchers,
-      BiFunction<RolloutWriter, List<String>, CompletionStage<WriteResult>> write) {
+  /** Writes a plan, given its changes with the clients' own names, and the item's watchers. */
+  private interface PlanWrite {
+    CompletionStage<WriteResult> run(
+        RolloutWriter writer, RolloutSpec resolved, List<String> watchers);
+  }
+
+  private Uni<Versioned<ItemWritten>> writePlan(
+      Call call, Action action, ItemKey key, WriteOptions options, RolloutSpec spec, PlanWrite write) {
     Uni<List<String>> watchers =
-        needsWatchers
-            ? Uni.createFrom()
+        spec.count() == null && spec.clients() == null
+            ? Uni.createFrom().item(List.of())
+            : Uni.createFrom()
                 .completionStage(
                     () -> listeners.listeners(key.path(), RequestLimits.PAGE_ITEMS_MAX))
-                .map(RolloutService::shuffledNames)
-            : Uni.createFrom().item(List.of());
+                .map(RolloutService::shuffledNames);
+    return write(
+        call, action, key, options,
+        writer -> watchers.flatMap(names ->
+            resolve(call, key, spec, names)
+                .flatMap(resolved -> Uni.createFrom().completionStage(write.run(writer, resolved, names)))));
+  }
+
+  private Uni<RolloutSpec> resolve(Call call, ItemKey key, RolloutSpec spec, List<String> watchers) {
+    SortedSet<String> names = spec.clients();
+    return names == null
+        ? Uni.createFrom().item(spec)
+        : Workers.offload(() ->
+            spec.withClients(
+                new ProcessNames(call, store.local(), key.namespace()).select(names, key.name(), watchers)));
+  }
+
+  private Uni<Versioned<ItemWritten>> write(
+      Call call, Action action, ItemKey key, WriteOptions options,
+      Function<RolloutWriter, Uni<WriteResult>> write) {
     var report = new WriteReport(call, options, store.local(), key.namespace(), warnings);
-    Function<List<String>, Uni<? extends WriteResult>> run =
-        names ->
-            Uni.createFrom()
-                .completionStage(() -> write.apply(writer(call, key).withInitiator(report), names));
     return call.perform(action, key.address())
         .auditing(options)
-        .run(() -> watchers.flatMap(run).map(result -> report.written(key, result, false)));
+        .run(() ->
+            write.apply(writer(call, key).withInitiator(report))
+                .map(result -> report.written(key, result, false)));
   }
 
   private static List<String> shuffledNames(SubscriptionListing<ListenerStatus> watchers) {
@@ -323,11 +337,14 @@ public class RolloutService {
     List<Use> uses =
         new Runs(state, key.namespace(), new RegisteredInstances())
             .uses(key.name(), rollout.revision());
-    Audience.Targeting targeting = client == null ? null : rollout.evaluate(client);
+    var names = new ProcessNames(call, state, key.namespace());
+    Audience.Targeting targeting =
+        client == null ? null : rollout.evaluate(withClientName(client, names, key.name()));
     CanaryKeys keys = CanaryKeys.of(state, key.namespace(), List.of(rollout));
     return new RolloutDetail(
         key.namespace(),
         RolloutSummary.of(call, state, key.namespace(), rollout),
+ rollout.plan().audience().clients().stream().map(names::nameOf).toList(),
         (int) uses.stream().filter(use -> !use.isReported()).count(),
         (int) uses.stream().filter(Use::isApplied).count(),
         Collections.frequency(uses, Use.NEEDS_RESTART),
@@ -340,6 +357,12 @@ public class RolloutService {
         targeting == null ? null : targeting.isTargeted(),
         targeting == null ? null : targeting.reason(),
         rollout.node().stat().modifiedRevision());
+  }
+
+  private static Recipient withClientName(Recipient asked, ProcessNames names, String item) {
+    List<String> named =
+        asked.client() == null ? List.of() : names.clientsNamed(asked.client(), item);
+    return named.isEmpty() ? asked : new Recipient(named.get(0), asked.address(), asked.labels());
   }
 
   private List<CanaryApplication> applications(Call call, State state, ItemKey key) {

@@ -82,6 +82,11 @@ public record RolloutSpec(
         && status == null;
   }
 
+  RolloutSpec withClients(SortedSet<String> names) {
+    return new RolloutSpec(
+        percent, where, names, count, addresses, steps, failuresMax, service, checks, status);
+  }
+
   boolean hasTargets() {
     return Stream.of(percent, where, clients, count, addresses, steps).anyMatch(Objects::nonNull);
   }

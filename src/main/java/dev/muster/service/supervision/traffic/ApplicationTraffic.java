@@ -1,5 +1,6 @@
 package dev.muster.service.supervision.traffic;
 
+import dev.muster.service.config.rollout.ProcessNames;
 import dev.muster.supervision.traffic.Chart;
 import dev.muster.supervision.traffic.Interval;
 import dev.muster.supervision.traffic.Source;
@@ -61,9 +62,9 @@ public record ApplicationTraffic(
   }
 
   public record ProcessTraffic(
-      String client, long seconds, TrafficFigures figures, @Nullable List<SourceFailures> sources) {
+      String client, @Nullable String instance, long seconds, TrafficFigures figures, @Nullable List<SourceFailures> sources) {
     /** Sums up the last minute of a history, as far as the process had its latest configuration. */
-    static ProcessTraffic of(String client, List<Interval> history) {
+    static ProcessTraffic of(String client, @Nullable String instance, List<Interval> history) {
       Interval last = history.get(history.size() - 1);
       List<Interval> recent =
           history.stream()
@@ -74,7 +75,8 @@ public record ApplicationTraffic(
       Totals totals = recent.stream().map(Totals::of).reduce(Totals::plus).orElseThrow();
       return new ProcessTraffic(
           client,
-          (millis + 999) / 1_000,
+ instance,
+ (millis + 999) / 1_000,
           TrafficFigures.of(totals, millis),
           recent.stream()
               .map(Interval::sources)
@@ -86,12 +88,12 @@ public record ApplicationTraffic(
   }
 
   /** Describes an application, and those of the clients that are not silent. */
-  public static ApplicationTraffic of(Traffic traffic, Traffic.Key key, List<String> clients) {
+  public static ApplicationTraffic of(Traffic traffic, Traffic.Key key, List<String> clients, ProcessNames names) {
     List<ProcessTraffic> processes = new ArrayList<>();
     for (String client : clients) {
       List<Interval> history = traffic.of(key.namespace(), key.application(), client);
       if (traffic.isCurrent(history)) {
-        processes.add(ProcessTraffic.of(client, history));
+        processes.add(ProcessTraffic.of(client, names.instanceOf(client), history));
       }
     }
     return new ApplicationTraffic(

@@ -1,5 +1,7 @@
 package dev.muster.store.replicated.write;
 
+import dev.muster.error.MusterException;
+import dev.muster.error.ErrorCode;
 import dev.muster.store.core.Node;
 import org.jspecify.annotations.Nullable;
 
@@ -16,6 +18,16 @@ public sealed interface Precondition {
 
   /** A failed condition, with the target's actual revision. */
   record Violation(boolean alreadyExists, String detail, long actual) {}
+
+  /** Fails unless the condition holds for the node, which the subject names in the error. */
+  default void require(String subject, @Nullable Node present) {
+    Violation violation = violation(subject, present);
+    if (violation != null) {
+      ErrorCode code =
+          violation.alreadyExists() ? ErrorCode.ALREADY_EXISTS : ErrorCode.REVISION_CONFLICT;
+      throw new MusterException(code, violation.detail()).withActual(violation.actual());
+    }
+  }
 
   /**
    * Returns null if the condition holds for the node.

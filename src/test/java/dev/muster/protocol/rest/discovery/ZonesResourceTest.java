@@ -92,7 +92,7 @@ class ZonesResourceTest {
             Bytes.utf8("{\"lost\":1,\"of\":2,\"threshold\":0.8}"),
             Change.attributes(Map.of())));
 
-    assertEquals(2, zoneField("zz-cut", "serving"));
+    assertEquals(1, zoneField("zz-cut", "serving"));
     assertEquals(1, zoneField("zz-cut", "kept"));
     assertEquals(1, zoneField("zz-cut", "protected.lost"));
     given()
@@ -103,8 +103,18 @@ class ZonesResourceTest {
         .body("instances[0].keptBy", equalTo("zone"))
         .body("instances[1].kept", nullValue());
 
+    given().delete("/api/v1/zones/zz-cut/protection?sinceMillis=1").then().statusCode(412);
     given()
-        .delete("/api/v1/zones/zz-cut/protection")
+        .get(SERVICES + "cart/instances/zz-cut2/drain")
+        .then()
+        .body("lastServing", equalTo(true));
+    given().get(SERVICES + "cart/instances/zz-cut1/drain").then().body("lastServing", nullValue());
+    given()
+        .put(SERVICES + "cart/instances/zz-cut2/drain")
+        .then()
+        .body("warnings", hasSize(1));
+    given()
+        .delete("/api/v1/zones/zz-cut/protection?sinceMillis=0")
         .then()
         .statusCode(200)
         .body("zone", equalTo("zz-cut"));

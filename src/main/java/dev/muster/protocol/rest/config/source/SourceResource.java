@@ -1,6 +1,9 @@
 package dev.muster.protocol.rest.config.source;
 
+import dev.muster.protocol.rest.binding.ApiHeader;
+import dev.muster.protocol.rest.binding.Accepts;
 import static dev.muster.protocol.rest.binding.CurrentRequest.call;
+import static dev.muster.protocol.rest.binding.CurrentRequest.precondition;
 import static dev.muster.protocol.rest.binding.CurrentRequest.context;
 
 import dev.muster.gitsource.PushSignature;
@@ -84,8 +87,9 @@ public class SourceResource {
   @DELETE
   @Operation(operationId = "deleteSource", summary = "Stop following Git and keep the items")
   @Performs(Action.SOURCE_DELETE)
+@Accepts(ApiHeader.IF_MATCH)
   public Uni<Versioned<Deleted>> delete(@RestPath String namespace) {
-    return sources.delete(call(), namespace);
+    return sources.delete(call(), namespace, precondition());
   }
 
   @POST

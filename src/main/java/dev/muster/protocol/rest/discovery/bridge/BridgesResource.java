@@ -1,6 +1,9 @@
 package dev.muster.protocol.rest.discovery.bridge;
 
+import dev.muster.protocol.rest.binding.ApiHeader;
+import dev.muster.protocol.rest.binding.Accepts;
 import static dev.muster.protocol.rest.binding.CurrentRequest.call;
+import static dev.muster.protocol.rest.binding.CurrentRequest.precondition;
 
 import dev.muster.bridge.engine.BridgeKey;
 import dev.muster.bridge.service.BridgePreviewService;
@@ -129,12 +132,13 @@ public class BridgesResource {
           "202 means that some copies remain. The bridge has the state `deleting` until they are"
               + " removed.")
   @Performs(Action.BRIDGE_DELETE)
+@Accepts(ApiHeader.IF_MATCH)
   @Statuses(202)
   public Uni<Versioned<Deleted>> delete(
       @BeanParam BridgePath path,
       @Parameter(description = "Leaves the copies in the other registry, which may be gone")
           @RestQuery
           boolean force) {
-    return bridges.delete(call(), path.key(), force);
+    return bridges.delete(call(), path.key(), force, precondition());
   }
 }
