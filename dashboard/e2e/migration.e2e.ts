@@ -48,7 +48,9 @@ test("a bridge is created, shows who has moved, and is deleted", async () => {
   await browser.go("/ns/shop/applications/cart?tab=instances");
   await page.getByRole("row", { name: /10\.0\.0\.3.*current.*Consul/ }).waitFor();
   await browser.go("/clients");
-  await page.getByRole("row", { name: /cart@127.*Spring Cloud Config.*delivered/ }).waitFor();
+  await page
+    .getByRole("row", { name: /cart-10\.0\.0\.3.*Spring Cloud Config.*delivered/ })
+    .waitFor();
 
   await browser.go("/ns/shop/migration");
   await page.getByRole("button", { name: "Delete consul" }).click();

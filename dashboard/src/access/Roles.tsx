@@ -81,9 +81,9 @@ export function Roles() {
           name={dialog.role.name}
           action="Delete"
           revision={roles.data?.find(({ name }) => name === dialog.role.name)?.revision}
-changesSince={() => "The role was edited or replaced."}
-onConfirm={async (revision) => {
-await deleteRole(dialog.role.name, revision);
+          changesSince={() => "The role was edited or replaced."}
+          onConfirm={async (revision) => {
+            await deleteRole(dialog.role.name, revision);
             notify(`Role ${dialog.role.name} deleted`);
           }}
           onClose={close}

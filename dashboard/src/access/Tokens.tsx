@@ -61,9 +61,9 @@ export function Tokens() {
           name={deleting}
           action="Delete"
           revision={tokens.data?.find(({ name }) => name === deleting)?.revision}
-changesSince={() => "The token was used or replaced."}
-onConfirm={async (revision) => {
-await deleteToken(deleting, revision);
+          changesSince={() => "The token was used or replaced."}
+          onConfirm={async (revision) => {
+            await deleteToken(deleting, revision);
             notify(`Token ${deleting} deleted`);
           }}
           onClose={() => setDeleting(undefined)}

@@ -67,9 +67,9 @@ export function Users() {
           name={dialog.user.name}
           action="Delete"
           revision={users.data?.find(({ name }) => name === dialog.user.name)?.revision}
-changesSince={() => "The user has signed in, or was edited or replaced."}
-onConfirm={async (revision) => {
-await deleteUser(dialog.user.name, revision);
+          changesSince={() => "The user has signed in, or was edited or replaced."}
+          onConfirm={async (revision) => {
+            await deleteUser(dialog.user.name, revision);
             notify(`User ${dialog.user.name} deleted`);
           }}
           onClose={close}

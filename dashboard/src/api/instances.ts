@@ -33,8 +33,8 @@ async function readInstances(
   name: ServiceName,
   where: string,
   regions: Regions,
-health: "passing" | undefined,
-signal: AbortSignal,
+  health: "passing" | undefined,
+  signal: AbortSignal,
 ): Promise<Instances> {
   const instances: Instance[] = [];
   let cursor: string | undefined;
@@ -53,7 +53,12 @@ signal: AbortSignal,
   return { instances, complete: cursor === undefined, protected: protection };
 }
 
-export function instancesQuery(name: ServiceName, where: string, regions: Regions = "own", health?: "passing") {
+export function instancesQuery(
+  name: ServiceName,
+  where: string,
+  regions: Regions = "own",
+  health?: "passing",
+) {
   return queryOptions({
     queryKey: serviceKey(name, "instances", where, regions, health ?? ""),
     queryFn: ({ signal }) => readInstances(name, where, regions, health, signal),

@@ -30,7 +30,11 @@ export async function writeIfUnchanged<T>(
   for (let attempt = 1; ; attempt++) {
     const now = (await getRollouts(namespace)).get(seen.name);
     if (now?.revision !== seen.revision || (outcome === "published" && now.state !== seen.state)) {
-      throw new ApiProblem(412, "", `Nothing was ${outcome}, because the canary was replaced or its state has changed. Close this dialog and check it again.`);
+      throw new ApiProblem(
+        412,
+        "",
+        `Nothing was ${outcome}, because the canary was replaced or its state has changed. Close this dialog and check it again.`,
+      );
     }
     try {
       return await write(now.version);

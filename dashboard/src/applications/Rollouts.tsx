@@ -45,7 +45,7 @@ function Rollout({
   const { can } = usePermissions();
   const own = items.filter((item) => can("publish", resourceIn(namespace, "configs", item)));
   const mayPublish = own.length === items.length;
-const ownPart = useRollouts(namespace)?.get(own[0] ?? "");
+  const ownPart = useRollouts(namespace)?.get(own[0] ?? "");
   const status = rolloutStatus(rollout);
   const detail = useQuery({
     queryKey: [...requestsKey(namespace), String(request)],

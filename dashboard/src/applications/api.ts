@@ -104,7 +104,7 @@ export function changeAddress(namespace: string, app: string, change: Change): s
 }
 
 export function nameOf(process: Process): string {
- return processName(process) ?? "";
+  return processName(process) ?? "";
 }
 
 export function keyOf({ client, service, instance }: Process): string {

@@ -65,8 +65,10 @@ export function ClientTable({ clients }: { clients: readonly Client[] }) {
               <Td>{client.follows > 0 && formatNumber(client.follows)}</Td>
               <Td>
                 {client.rejected.length > 0 ? (
-<Label isCompact color="red" title={client.rejected.join(", ")}>rejected</Label>
-) : client.behind > 0 ? (
+                  <Label isCompact color="red" title={client.rejected.join(", ")}>
+                    rejected
+                  </Label>
+                ) : client.behind > 0 ? (
                   <Label isCompact color="orange">
                     {formatNumber(client.behind)} outdated
                   </Label>

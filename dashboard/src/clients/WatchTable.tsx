@@ -7,7 +7,13 @@ import { RelativeTime } from "../ui/time";
 import type { ClientWatch } from "./api";
 
 /** The resources that a client watches, with the revision that it has of each. */
-export function WatchTable({ watches, rejected }: { watches: readonly ClientWatch[]; rejected: readonly string[] }) {
+export function WatchTable({
+  watches,
+  rejected,
+}: {
+  watches: readonly ClientWatch[];
+  rejected: readonly string[];
+}) {
   return (
     <Table aria-label="Watches" variant="compact" borders={false} gridBreakPoint="">
       <Thead>
@@ -31,7 +37,11 @@ export function WatchTable({ watches, rejected }: { watches: readonly ClientWatc
               <Td>{clientRevision === 0 ? "none" : formatNumber(clientRevision)}</Td>
               <Td>{each.current === 0 ? "not found" : formatNumber(each.current)}</Td>
               <Td>
-                {rejected.includes(name) ? (<Label isCompact color="red">rejected</Label>) : !each.behind ? (
+                {rejected.includes(name) ? (
+                  <Label isCompact color="red">
+                    rejected
+                  </Label>
+                ) : !each.behind ? (
                   "delivered"
                 ) : (
                   <Label isCompact color="orange">

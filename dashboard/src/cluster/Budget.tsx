@@ -7,13 +7,11 @@ import { useSettings } from "./api";
 import { SetBudget } from "./SetBudget";
 import { useHasProblem } from "../api/problems";
 
-
-
 /** Shows how much of the data budget, the cluster-wide storage quota, is used. */
 export function Budget({ status }: { status: ClusterStatus }) {
   const [isEditing, setEditing] = useState(false);
   const settings = useSettings();
-const isNearLimit = useHasProblem("data-near-limit");
+  const isNearLimit = useHasProblem("data-near-limit");
   const used = status.dataBytes / status.dataCapacityBytes;
   return (
     <section>

@@ -155,7 +155,7 @@ function NodeCells({ node }: { node: NodeStatus }) {
 }
 
 function Lag({ node: { name, lag } }: { node: NodeStatus }) {
-const isLagging = useHasProblem("member-lagging", name);
+  const isLagging = useHasProblem("member-lagging", name);
   if (lag === undefined) return <span className="muster-subtle">unknown</span>;
   if (lag === 0) return "in sync";
   const text = formatCount(lag, "entry", "entries");

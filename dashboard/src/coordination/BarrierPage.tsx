@@ -60,9 +60,9 @@ export function BarrierPage(primitive: PrimitiveId) {
           name={primitive.name}
           action="Lift"
           revision={barrier.data?.revision}
-changesSince={() => "It was lifted, and has been raised again."}
-onConfirm={async (ifRevision) => {
-await call("DELETE", BARRIER, { path, ifRevision });
+          changesSince={() => "It was lifted, and has been raised again."}
+          onConfirm={async (ifRevision) => {
+            await call("DELETE", BARRIER, { path, ifRevision });
             notify(`Barrier ${primitive.name} lifted`);
           }}
           onClose={() => setLifting(false)}

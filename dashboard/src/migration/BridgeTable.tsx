@@ -146,7 +146,7 @@ function DeleteDialog({
   const id = useId();
   const [force, setForce] = useState(false);
   const [seen] = useState(bridge);
-const remove = useDeleteBridge(namespace, seen);
+  const remove = useDeleteBridge(namespace, seen);
   return (
     <FormDialog
       title={`Delete bridge ${name}?`}

@@ -72,6 +72,10 @@ export function useCreateBridge(namespace: string) {
 
 export function useDeleteBridge(namespace: string, { name, revision }: Bridge) {
   return useBridgeWrite(namespace, (force: boolean) =>
-    call("DELETE", BRIDGE, { path: { namespace, bridge: name }, query: { force }, ifRevision: revision }),
+    call("DELETE", BRIDGE, {
+      path: { namespace, bridge: name },
+      query: { force },
+      ifRevision: revision,
+    }),
   );
 }

@@ -26,8 +26,12 @@ export function BeginMaintenance({
   const isPreviewed = previewed === address.trim() && !preview.isPending;
   const impact = isPreviewed ? preview.data : undefined;
   const starting = useMutation({
-    mutationFn: () => beginMaintenance(address.trim(), { reason: reason.trim(), expectedWarnings: impact && (impact.warnings ?? []) }),
-onError: () => void preview.refetch(),
+    mutationFn: () =>
+      beginMaintenance(address.trim(), {
+        reason: reason.trim(),
+        expectedWarnings: impact && (impact.warnings ?? []),
+      }),
+    onError: () => void preview.refetch(),
     onSuccess: (result) => {
       notify(
         `Maintenance started on ${address.trim()} (${formatCount(result.instances, "instance")})`,

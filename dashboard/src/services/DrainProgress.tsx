@@ -6,7 +6,6 @@ import type { ServiceName } from "../api/instances";
 import { SubscriberName } from "./SubscriberName";
 import { subscriberKey } from "./traffic";
 
-
 const SHOWN_MAX = 20;
 
 /**
@@ -15,30 +14,22 @@ const SHOWN_MAX = 20;
  */
 export function DrainProgress({ name, id }: { name: ServiceName; id: string }) {
   const query = useDrain(name, id);
-  
+
   return (
     <Loaded query={query}>
-      {({ drain, all }) =>
-        drain.draining ? <Confirmations drain={drain} all={all}  /> : null
-      }
+      {({ drain, all }) => (drain.draining ? <Confirmations drain={drain} all={all} /> : null)}
     </Loaded>
   );
 }
 
-function Confirmations({
-  drain,
-  all }: {
-  drain: Drain;
-  all: Subscribers;
-  
-}) {
+function Confirmations({ drain, all }: { drain: Drain; all: Subscribers }) {
   const missing = drain.unconfirmedTotal ?? 0;
   const unconfirmed = drain.unconfirmed ?? [];
   // Clients that only read are not in the list of subscribers.
   const readers = unconfirmed.filter(({ kind }) => kind === "read").length;
   const total = Math.max(all.total + readers, missing);
   if (drain.drained) {
-const isSafe = drain.warnings === undefined;
+    const isSafe = drain.warnings === undefined;
     return (
       <Alert
         component="p"

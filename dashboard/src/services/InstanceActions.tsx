@@ -6,13 +6,18 @@ import { ConfirmByName } from "../ui/ConfirmByName";
 import { FormDialog } from "../ui/FormDialog";
 import { notify } from "../ui/notices";
 import { formatCount } from "../ui/numbers";
-import { endMaintenance, INSTANCE, useCanOnService, useIsLastServing, type InstanceDetail } from "./api";
+import {
+  endMaintenance,
+  INSTANCE,
+  useCanOnService,
+  useIsLastServing,
+  type InstanceDetail,
+} from "./api";
 import type { ServiceName } from "../api/instances";
 import { BeginMaintenance } from "./BeginMaintenance";
 import { describeUndrained } from "./traffic";
 import { useAction } from "./useAction";
 import { showWarnings } from "../ui/warnings";
-
 
 /** The drain, maintenance and deregister actions of an instance. */
 export function InstanceActions({
@@ -32,10 +37,13 @@ export function InstanceActions({
   const [maintaining, setMaintaining] = useState(false);
   const [removing, setRemoving] = useState(false);
   /** The instance as it was when the question was asked. */
-const [confirming, setConfirming] = useState<InstanceDetail>();
-const isLast = useIsLastServing(name, id);
+  const [confirming, setConfirming] = useState<InstanceDetail>();
+  const isLast = useIsLastServing(name, id);
   const drain = useAction(async (method: "PUT" | "DELETE") => {
-    showWarnings((await call(method, `${INSTANCE}/drain`, { path, headers, ifRevision: confirming?.revision })).data);
+    showWarnings(
+      (await call(method, `${INSTANCE}/drain`, { path, headers, ifRevision: confirming?.revision }))
+        .data,
+    );
     if (method === "PUT") return `Draining ${id}`;
     // The drain is undone even if this read fails.
     const after = get(INSTANCE, { path, query: { consistency: "linearizable" } });
@@ -91,7 +99,7 @@ const isLast = useIsLastServing(name, id);
           action="Drain anyway"
           isDanger
           mutation={{ isPending: drain.isPending, error: null }}
-onSubmit={() => drain.mutate("PUT", { onSettled: () => setConfirming(undefined) })}
+          onSubmit={() => drain.mutate("PUT", { onSettled: () => setConfirming(undefined) })}
           onClose={() => setConfirming(undefined)}
         >
           <p>

@@ -76,7 +76,12 @@ export function ProtectedAlert({
         <EndProtection
           kind="service"
           name={name.service}
-          onConfirm={() => call("DELETE", `${SERVICE}/protection`, { path: name, query: { sinceMillis: ending.sinceMillis } })}
+          onConfirm={() =>
+            call("DELETE", `${SERVICE}/protection`, {
+              path: name,
+              query: { sinceMillis: ending.sinceMillis },
+            })
+          }
           onClose={() => setEnding(undefined)}
         />
       )}

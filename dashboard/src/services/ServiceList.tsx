@@ -47,7 +47,8 @@ function ServiceTable({ namespace, rows }: { namespace: string; rows: readonly S
   const needle = useDeferredValue(search.trim().toLowerCase());
   const failures = useServices(namespace, true).data;
   const shown = useMemo(
-    () => (failing ? (failures ?? []) : rows).filter(({ name }) => name.toLowerCase().includes(needle)),
+    () =>
+      (failing ? (failures ?? []) : rows).filter(({ name }) => name.toLowerCase().includes(needle)),
     [rows, failures, failing, needle],
   );
   const columns = useMemo(() => columnsOf(namespace), [namespace]);
@@ -76,7 +77,9 @@ function ServiceTable({ namespace, rows }: { namespace: string; rows: readonly S
         />
       ) : (
         <p className="services-empty">
-          {failing && failures && needle === "" ? "No unhealthy services." : "No matching services."}
+          {failing && failures && needle === ""
+            ? "No unhealthy services."
+            : "No matching services."}
         </p>
       )}
     </>
@@ -101,14 +104,16 @@ function columnsOf(namespace: string): readonly Column<ServiceSummary>[] {
       width: "minmax(8rem, 1.5fr)",
       cell: (service) => (
         <span className="services-name">
-<Link to={serviceAddress(namespace, service.name)} title={service.name}>{service.name}</Link>{" "}
+          <Link to={serviceAddress(namespace, service.name)} title={service.name}>
+            {service.name}
+          </Link>{" "}
           <StatusLabel status={service.status} />
           {service.protected && (
             <Label isCompact color="orange">
               protected
             </Label>
-)}
-</span>
+          )}
+        </span>
       ),
     },
     {

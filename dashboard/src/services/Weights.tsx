@@ -145,9 +145,7 @@ function useTraffic(
     new Set(where === "" ? [] : queries[selectors.indexOf(where)]?.data?.map(({ id }) => id));
   const matches = weights.map(({ where }) => matchedIds(where));
   const counts = countFirstMatches(matches);
-  const others = instances.filter(
-    (each) => !matches.some((ids) => ids.has(each.id)),
-  );
+  const others = instances.filter((each) => !matches.some((ids) => ids.has(each.id)));
   // The API does not return an instance's registered weight while a stored selector overrides it.
   const overridden = stored.map(({ where }) => matchedIds(where));
   const isKnown = !others.some(({ id }) => overridden.some((ids) => ids.has(id)));

@@ -90,7 +90,10 @@ export function Zones({ zones }: { zones: UseQueryResult<readonly Zone[]> }) {
                 kind="zone"
                 name={ending.zone}
                 onConfirm={() =>
-                  call("DELETE", "zones/{zone}/protection", { path: { zone: ending.zone }, query: { sinceMillis: ending.protected?.sinceMillis } })
+                  call("DELETE", "zones/{zone}/protection", {
+                    path: { zone: ending.zone },
+                    query: { sinceMillis: ending.protected?.sinceMillis },
+                  })
                 }
                 onClose={() => setEnding(undefined)}
               />

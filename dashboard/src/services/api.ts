@@ -40,8 +40,8 @@ export function useHistory(name: ServiceName, instance = "") {
 
 /** Lists all services of a namespace, or those that the server finds failing. */
 export function useServices(namespace: string, failing?: true) {
- return useQuery({
-queryKey: ["services", namespace, { failing }],
+  return useQuery({
+    queryKey: ["services", namespace, { failing }],
     queryFn: async ({ signal }) => {
       const options = { path: { namespace }, query: { failing }, signal, max: SERVICES_MAX };
       return (await getAll("namespaces/{namespace}/services", "services", options)).entries;
@@ -85,10 +85,12 @@ export function useSaveSettings(
  * the ones that the server lists as passing and does not mark as kept.
  */
 export function useSelectorMatches(name: ServiceName, selectors: readonly string[]) {
-  return useQueries({ queries: selectors.map((where) => ({
-    ...instancesQuery(name, where, "own", "passing"),
-    select: ({ instances }: Instances) => instances.filter(({ kept }) => !kept),
-  })) });
+  return useQueries({
+    queries: selectors.map((where) => ({
+      ...instancesQuery(name, where, "own", "passing"),
+      select: ({ instances }: Instances) => instances.filter(({ kept }) => !kept),
+    })),
+  });
 }
 
 /** Fetches an instance with its health details. */
@@ -173,8 +175,7 @@ export function useMaintenancePreview(address: string) {
 }
 
 export async function beginMaintenance(address: string, body: Schemas["Maintenance"]) {
-  return (await call("PUT", "hosts/{address}/maintenance", { path: { address }, body }))
-    .data;
+  return (await call("PUT", "hosts/{address}/maintenance", { path: { address }, body })).data;
 }
 
 export async function endMaintenance(address: string) {

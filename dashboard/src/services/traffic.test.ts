@@ -1,11 +1,6 @@
 import { expect, test } from "vitest";
-import {
-  countFirstMatches,
-  
-  trafficFractions,
-  weightsForPercent,
-} from "./traffic";
-import { statusOf} from "../api/instances";
+import { countFirstMatches, trafficFractions, weightsForPercent } from "./traffic";
+import { statusOf } from "../api/instances";
 
 test("draining and maintenance take precedence over health", () => {
   expect(statusOf({ health: "passing", draining: true })).toBe("draining");

@@ -19,7 +19,7 @@ const WHY_OUT: Readonly<Partial<Record<string, string>>> = {
 /** Says whether an instance gets traffic again, given its state after its drain was undone. */
 export function describeUndrained({ id, health, traffic }: Instance): string {
   if (traffic.result === "serving") return `${id} is back in service`;
-if (traffic.result === "kept") return `The drain of ${id} is undone, but it sends no heartbeats`;
+  if (traffic.result === "kept") return `The drain of ${id} is undone, but it sends no heartbeats`;
   if (traffic.result === "warning") return `The drain of ${id} is undone, but it has a warning`;
   const why = WHY_OUT[traffic.reason ?? ""] ?? `it is ${traffic.reason ?? health}`;
   return `The drain of ${id} is undone, but it gets no traffic: ${why}`;

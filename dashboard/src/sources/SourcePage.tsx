@@ -45,7 +45,7 @@ function ReapplyDialog({ namespace, source, onClose }: DialogProps & { source: S
 }
 
 function DisconnectDialog({ namespace, source, onClose }: DialogProps & { source: Source }) {
-const [seen] = useState(source.revision);
+  const [seen] = useState(source.revision);
   const remove = useMutation({ mutationFn: useSourceWrites(namespace).remove });
   return (
     <FormDialog

@@ -44,7 +44,8 @@ export function useSourceWrites(namespace: string) {
       write(call("PUT", SOURCE, { path, query: { allow }, body })),
     sync: (query: Query<"POST", `${typeof SOURCE}/sync`>) =>
       write(call("POST", `${SOURCE}/sync`, { path, query })),
-    remove: (ifRevision: number) => write(call("DELETE", SOURCE, { path, ifRevision }).then(() => ({ data: null }))),
+    remove: (ifRevision: number) =>
+      write(call("DELETE", SOURCE, { path, ifRevision }).then(() => ({ data: null }))),
   };
 }
 

@@ -6,7 +6,8 @@ const LISTED_MAX = 5;
 /** Names the loggers and clients that have failed most in each process's last minute. */
 export function FailingSources({ processes }: { processes: readonly Schemas["ProcessTraffic"][] }) {
   const all = processes
-    .flatMap(({ seconds, sources = [], ...rest }) => sources.map((source) => ({ process: processName(rest), seconds, ...source })),
+    .flatMap(({ seconds, sources = [], ...rest }) =>
+      sources.map((source) => ({ process: processName(rest), seconds, ...source })),
     )
     .sort((a, b) => b.failures - a.failures);
   if (all.length === 0) return null;

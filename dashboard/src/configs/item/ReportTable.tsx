@@ -43,7 +43,7 @@ export function ReportTable({
               />
               <Td dataLabel="Client" modifier="breakWord">
                 {processName(report)}
-</Td>
+              </Td>
               <Td dataLabel="Release" modifier="nowrap">
                 <span>
                   {labelOf(revision)}{" "}
@@ -65,7 +65,10 @@ export function ReportTable({
               <Tr isExpanded>
                 <Td colSpan={5} noPadding>
                   <ExpandableRowContent>
-                    <ol className="item-earlier" aria-label={`Earlier deliveries to ${processName(report)}`}>
+                    <ol
+                      className="item-earlier"
+                      aria-label={`Earlier deliveries to ${processName(report)}`}
+                    >
                       {earlier.map((each, age) => (
                         <li key={age}>
                           {labelOf(each.revision)} <Result report={each} />{" "}

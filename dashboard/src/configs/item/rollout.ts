@@ -73,7 +73,7 @@ export function useFailures(id: ItemId, { failed, rollout }: Rollout) {
       // earlier report.
       return reports.map((report) => ({
         client: report.client,
-name: processName(report),
+        name: processName(report),
         failure: [report, ...report.earlier].find((each) => each.revision === revision)?.failure,
       }));
     },

@@ -11,7 +11,6 @@ const SECRETS_SHOWN_MAX = 10;
  * Deletes a namespace. Asks again if its item or service count changed while the dialog was open.
  */
 export function DeleteNamespace({ name, onClose }: { name: string; onClose: () => void }) {
-  
   const queryKey = ["namespaces", "deleted", name];
   const initialCounts = useQuery({
     queryKey,

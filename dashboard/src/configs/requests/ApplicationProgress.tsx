@@ -14,7 +14,12 @@ const OTHERS = "application";
 const SHOWN_MAX = 24;
 
 const COLORS: Readonly<Record<Application["verdict"], LabelProps["color"]>> = {
-  failing: "red", "not-tried": "grey", "needs-restart": "orange", applied: "green", healthy: "green", received: "blue",
+  failing: "red",
+  "not-tried": "grey",
+  "needs-restart": "orange",
+  applied: "green",
+  healthy: "green",
+  received: "blue",
 };
 
 /** Shows how each application's clients and instances fare with a canary, failing ones first. */
@@ -66,7 +71,7 @@ function Entry({ progress, application }: { progress: Progress; application: App
       <div className="request-application">
         <b>{name === OTHERS ? "Other clients" : name}</b>
         <Label isCompact color={COLORS[verdict]}>
-{verdict === "needs-restart" ? `needs ${awaited}` : verdict.replace("-", " ")}
+          {verdict === "needs-restart" ? `needs ${awaited}` : verdict.replace("-", " ")}
         </Label>
       </div>
       <div className="request-results" aria-hidden>

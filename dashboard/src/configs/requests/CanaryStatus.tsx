@@ -70,7 +70,7 @@ function Failures({ progress: { namespace, failures } }: { progress: Progress })
             <Tr key={index}>
               <Td dataLabel="Client" width={20} modifier="breakWord">
                 {processName(process)}
-</Td>
+              </Td>
               <Td dataLabel="File" width={25} modifier="breakWord">
                 {item && <Link to={itemAddress(namespace, item)}>{item}</Link>}
               </Td>

@@ -28,12 +28,13 @@ export function PublishDialog({
     subject: seen.revision,
     write: async (allow) => {
       const { data } = await writeIfUnchanged(namespace, seen, "published", (ifRevision) =>
- call("POST", "namespaces/{namespace}/rollouts/{item}", {
-      path: { namespace, item: seen.name },
-      query: { author: AUTHOR.get(), promote: true, allow },
-      ifRevision,
- }));
- showWarnings(data);
+        call("POST", "namespaces/{namespace}/rollouts/{item}", {
+          path: { namespace, item: seen.name },
+          query: { author: AUTHOR.get(), promote: true, allow },
+          ifRevision,
+        }),
+      );
+      showWarnings(data);
       notify(`Published ${subject}`);
       onClose();
       await reload();

@@ -24,7 +24,12 @@ function useRolloutWrites(namespace: string, item: string) {
   return {
     change: (query: Query<"POST", typeof ROLLOUT>) =>
       write(call("POST", ROLLOUT, { path, query: { author: AUTHOR.get(), ...query } })),
-    drop: (seen: RolloutSummary) => write(writeIfUnchanged(namespace, seen, "aborted", (ifRevision) => call("DELETE", ROLLOUT, { path, ifRevision }))),
+    drop: (seen: RolloutSummary) =>
+      write(
+        writeIfUnchanged(namespace, seen, "aborted", (ifRevision) =>
+          call("DELETE", ROLLOUT, { path, ifRevision }),
+        ),
+      ),
   };
 }
 
@@ -45,13 +50,13 @@ export function RolloutActions({
   const { name, request, state, waiting, next } = rollout;
   const { change, drop } = useRolloutWrites(namespace, name);
   const [isPromoting, setPromoting] = useState(false);
-/** The rollout as it was when the question was asked. */
-const [aborting, setAborting] = useState<RolloutSummary>();
+  /** The rollout as it was when the question was asked. */
+  const [aborting, setAborting] = useState<RolloutSummary>();
   const update = useMutation({ mutationFn: (work: () => Promise<void>) => work() });
   const subject = request === undefined ? name : `change request ${request}`;
   const abort = useMutation({
     mutationFn: async (seen: RolloutSummary) => {
-await drop(seen);
+      await drop(seen);
       notify(`Aborted the rollout of ${subject}`);
     },
   });
@@ -96,7 +101,7 @@ await drop(seen);
           namespace={namespace}
           rollout={rollout}
           subject={subject}
-onClose={() => setPromoting(false)}
+          onClose={() => setPromoting(false)}
         />
       )}
       {aborting && (
@@ -107,7 +112,10 @@ onClose={() => setPromoting(false)}
           isDanger
           mutation={abort}
           onSubmit={() => abort.mutate(aborting)}
-onClose={() => { abort.reset(); setAborting(undefined); }}
+          onClose={() => {
+            abort.reset();
+            setAborting(undefined);
+          }}
         >
           {null}
         </FormDialog>

@@ -2,8 +2,6 @@ package dev.muster.access;
 
 import dev.muster.audit.AuditEvents;
 import dev.muster.audit.AuditedOperation;
-import dev.muster.error.ErrorCode;
-import dev.muster.error.MusterException;
 import dev.muster.store.core.Change;
 import dev.muster.store.core.Command;
 import dev.muster.store.core.Guard;

@@ -1,6 +1,5 @@
 package dev.muster.gitsource;
 
-import dev.muster.store.replicated.write.Precondition;
 import static dev.muster.gitsource.SourceSettings.checkKey;
 import static dev.muster.gitsource.SourceSettings.requireOnlyFor;
 
@@ -25,6 +24,7 @@ import dev.muster.store.namespace.StandbyNodes;
 import dev.muster.store.replicated.RejectedException;
 import dev.muster.store.replicated.ReplicatedStore;
 import dev.muster.store.replicated.write.OptimisticWriter;
+import dev.muster.store.replicated.write.Precondition;
 import dev.muster.store.replicated.write.WriteDecision;
 import dev.muster.store.replicated.write.WriteQueues;
 import io.smallrye.mutiny.infrastructure.Infrastructure;
@@ -259,8 +259,8 @@ public class SourceWriter {
         namespace,
         (state, source) -> {
           precondition.require("the Git source", source.node());
- SharedLabel.requireNone(state, namespace);
- return List.of(new Change.DeleteSubtree(source.path()));
+          SharedLabel.requireNone(state, namespace);
+          return List.of(new Change.DeleteSubtree(source.path()));
         });
   }
 

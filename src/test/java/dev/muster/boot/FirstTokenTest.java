@@ -1,6 +1,5 @@
 package dev.muster.boot;
 
-import dev.muster.store.replicated.write.Precondition;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -16,6 +15,7 @@ import dev.muster.error.MusterException;
 import dev.muster.store.replicated.LocalStore;
 import dev.muster.store.replicated.UnavailableException;
 import dev.muster.store.replicated.write.OptimisticWriter;
+import dev.muster.store.replicated.write.Precondition;
 import dev.muster.store.replicated.write.WriteQueues;
 import io.quarkus.runtime.StartupEvent;
 import java.io.IOException;
@@ -75,7 +75,12 @@ class FirstTokenTest {
   @Test
   void revokedTokenStaysRevoked() throws IOException {
     start("muster.access.first-token=" + TOKEN);
-    tokens.delete("admin", new Precondition.None(), new AuditedOperation("test", "access", "", "", "", Map.of())).join();
+    tokens
+        .delete(
+            "admin",
+            new Precondition.None(),
+            new AuditedOperation("test", "access", "", "", "", Map.of()))
+        .join();
     start("muster.access.first-token=" + TOKEN);
     assertThrows(MusterException.class, () -> tokens.authenticate(TOKEN));
   }

@@ -111,7 +111,9 @@ class DeliveryReferenceIT {
           }
         };
     // A rollout cannot name a client that has not been allowed to read anything yet.
-    assertTrue(response.status() != 400 || response.text().contains("no known process"), response::toString);
+    assertTrue(
+        response.status() != 400 || response.text().contains("no known process"),
+        response::toString);
     return "change " + kind + " of " + file + " got " + response.status();
   }
 

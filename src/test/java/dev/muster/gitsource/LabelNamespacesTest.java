@@ -1,6 +1,5 @@
 package dev.muster.gitsource;
 
-import dev.muster.store.replicated.write.Precondition;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -17,6 +16,7 @@ import dev.muster.error.MusterException;
 import dev.muster.gitsource.SourceProgress.Phase;
 import dev.muster.gitsource.git.TestRepository;
 import dev.muster.store.namespace.NamespaceNodes;
+import dev.muster.store.replicated.write.Precondition;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;

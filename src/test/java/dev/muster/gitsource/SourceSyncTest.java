@@ -1,6 +1,5 @@
 package dev.muster.gitsource;
 
-import dev.muster.store.replicated.write.Precondition;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
@@ -27,6 +26,7 @@ import dev.muster.gitsource.git.TestRepository;
 import dev.muster.store.core.Bytes;
 import dev.muster.store.core.Limits;
 import dev.muster.store.hash.Sha256;
+import dev.muster.store.replicated.write.Precondition;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,7 +1,5 @@
 package dev.muster.access.token;
 
-import java.util.Objects;
-import dev.muster.store.replicated.write.Precondition;
 import dev.muster.access.AccessLimits;
 import dev.muster.access.AccessNodes;
 import dev.muster.access.AccessWrites;
@@ -24,12 +22,14 @@ import dev.muster.store.core.State;
 import dev.muster.store.replicated.ClusterClock;
 import dev.muster.store.replicated.ReplicatedStore;
 import dev.muster.store.replicated.write.OptimisticWriter;
+import dev.muster.store.replicated.write.Precondition;
 import dev.muster.store.replicated.write.WriteDecision;
 import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 import org.pcollections.PSortedMap;
@@ -272,7 +272,8 @@ public final class Tokens {
   }
 
   /** Deletes a token, which revokes it at once. Fails if it is the last administrator. */
-  public CompletableFuture<Long> delete(String name, Precondition precondition, AuditedOperation event) {
+  public CompletableFuture<Long> delete(
+      String name, Precondition precondition, AuditedOperation event) {
     return writer.run(
         PATH,
         state -> {
@@ -280,7 +281,8 @@ public final class Tokens {
           Path path = PATH.child(name);
           Node node = Objects.requireNonNull(state.tree().find(path));
           precondition.require("the token '" + name + "'", node);
-          List<Guard> guards = new ArrayList<>(administrators.requireAfterAssigning(state, path, List.of()));
+          List<Guard> guards =
+              new ArrayList<>(administrators.requireAfterAssigning(state, path, List.of()));
           guards.add(new Guard.Created(path, node.stat().createdRevision()));
           List<Change> changes = List.of(new Change.Delete(path));
           return new WriteDecision.Submit<>(

@@ -1,6 +1,5 @@
 package dev.muster.bridge.engine;
 
-import dev.muster.store.replicated.write.Precondition;
 import dev.muster.bridge.engine.Bridge.Definition;
 import dev.muster.bridge.engine.Bridge.Retired;
 import dev.muster.bridge.engine.Bridge.Target;
@@ -15,6 +14,7 @@ import dev.muster.store.core.State;
 import dev.muster.store.namespace.NamespaceNodes;
 import dev.muster.store.replicated.ReplicatedStore;
 import dev.muster.store.replicated.write.OptimisticWriter;
+import dev.muster.store.replicated.write.Precondition;
 import dev.muster.store.replicated.write.WriteDecision;
 import dev.muster.store.replicated.write.WriteQueues;
 import io.smallrye.mutiny.infrastructure.Infrastructure;
@@ -197,7 +197,13 @@ public class BridgeWriter {
    * @param abandon whether to leave the exported copies in the other registries. A restored bridge
    *     always leaves them.
    */
-  public CompletableFuture<Deletion> delete(BridgeKey key, boolean abandon, Precondition precondition) {
+  public CompletableFuture<Deletion> delete(BridgeKey key, boolean abandon) {
+    return delete(key, abandon, new Precondition.None());
+  }
+
+  /** Like {@link #delete(BridgeKey, boolean)}, with a condition on the bridge's definition. */
+  public CompletableFuture<Deletion> delete(
+      BridgeKey key, boolean abandon, Precondition precondition) {
     return write(state -> {
       precondition.require("the bridge '" + key.name() + "'", key.require(state).node());
       return delete(state, key, abandon);

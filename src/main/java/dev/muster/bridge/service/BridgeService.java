@@ -1,6 +1,5 @@
 package dev.muster.bridge.service;
 
-import dev.muster.store.replicated.write.Precondition;
 import static dev.muster.concurrent.Blocking.await;
 import static dev.muster.concurrent.Blocking.runOnWorker;
 
@@ -35,6 +34,7 @@ import dev.muster.service.watch.ReadOptions;
 import dev.muster.store.core.State;
 import dev.muster.store.namespace.NamespaceNodes;
 import dev.muster.store.replicated.ReplicatedStore;
+import dev.muster.store.replicated.write.Precondition;
 import io.smallrye.mutiny.Uni;
 import jakarta.inject.Singleton;
 import java.time.Duration;
@@ -198,7 +198,8 @@ public class BridgeService implements NamespaceBridges {
    *
    * @param force whether to leave the copies in the other registry
    */
-  public Uni<Versioned<Deleted>> delete(Call call, BridgeKey key, boolean force, Precondition precondition) {
+  public Uni<Versioned<Deleted>> delete(
+      Call call, BridgeKey key, boolean force, Precondition precondition) {
     audit(call, Action.BRIDGE_DELETE, key, Map.of("force", Boolean.toString(force)));
     return administer(call, Action.BRIDGE_DELETE, key)
         .runBlocking(() -> {
@@ -214,7 +215,7 @@ public class BridgeService implements NamespaceBridges {
         Bridge.list(store.local(), namespace).stream()
             .map(bridge -> new BridgeKey(namespace, bridge.name()))
             .toList();
-    keys.forEach(key -> await(writer.delete(key, false, new Precondition.None())));
+    keys.forEach(key -> await(writer.delete(key, false)));
     StateWait.until(
         store,
         NamespaceNodes.bridges(namespace),

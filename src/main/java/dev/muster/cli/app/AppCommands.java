@@ -1,6 +1,5 @@
 package dev.muster.cli.app;
 
-import dev.muster.cli.output.ProcessText;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -9,6 +8,7 @@ import dev.muster.cli.api.ApiRequest;
 import dev.muster.cli.api.ConnectionOptions;
 import dev.muster.cli.api.ExitCodes;
 import dev.muster.cli.output.KeyText;
+import dev.muster.cli.output.ProcessText;
 import dev.muster.cli.output.RestartText;
 import dev.muster.cli.output.SecretMask;
 import dev.muster.cli.output.Terminal;

@@ -1,6 +1,5 @@
 package dev.muster.cli.app;
 
-import dev.muster.cli.output.ProcessText;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
@@ -9,6 +8,7 @@ import dev.muster.cli.api.ApiClient;
 import dev.muster.cli.api.ApiRequest;
 import dev.muster.cli.api.CliException;
 import dev.muster.cli.api.ConnectionOptions;
+import dev.muster.cli.output.ProcessText;
 import dev.muster.cli.output.Terminal;
 import java.io.IOException;
 
@@ -70,7 +70,7 @@ record AppEvidence(ConnectionOptions connection, Terminal terminal, String app) 
         String unit = source.has("calls") ? " of " + source.path("calls") + " calls" : " logged";
         rows.addObject()
             .put("process", ProcessText.name(process))
-.put("source", source.path("name").asText())
+            .put("source", source.path("name").asText())
             .put("errors", source.path("failures") + unit);
       }
     }

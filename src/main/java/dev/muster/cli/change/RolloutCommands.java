@@ -1,7 +1,7 @@
 package dev.muster.cli.change;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.muster.cli.api.ApiClient;
 import dev.muster.cli.api.ApiRequest;
 import dev.muster.cli.api.ConnectionOptions;

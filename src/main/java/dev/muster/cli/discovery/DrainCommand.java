@@ -1,12 +1,12 @@
 package dev.muster.cli.discovery;
 
-import dev.muster.cli.output.ProcessText;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.muster.cli.api.ApiClient;
 import dev.muster.cli.api.ApiRequest;
 import dev.muster.cli.api.CliException;
 import dev.muster.cli.api.ConnectionOptions;
 import dev.muster.cli.api.ExitCodes;
+import dev.muster.cli.output.ProcessText;
 import dev.muster.cli.output.Terminal;
 import java.io.IOException;
 import java.time.Duration;
@@ -69,11 +69,8 @@ public final class DrainCommand implements Callable<Integer> {
                 .formatted(
                     instance,
                     status.path("silentNodes"),
-                    ProcessText.table(status.path("unconfirmed"),
-                        "address",
-                        "userAgent",
-                        "query",
-                        "node"))
+                    ProcessText.table(
+                        status.path("unconfirmed"), "address", "userAgent", "query", "node"))
             : "The drain was cancelled.");
     return ExitCodes.CHECK_FAILED;
   }

@@ -1,8 +1,8 @@
 package dev.muster.cli.output;
 
-import java.util.stream.Stream;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.util.stream.Stream;
 
 /** Gives a process the same name in every command. */
 public final class ProcessText {

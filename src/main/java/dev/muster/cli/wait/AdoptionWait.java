@@ -1,6 +1,5 @@
 package dev.muster.cli.wait;
 
-import dev.muster.cli.output.ProcessText;
 import static java.util.function.Predicate.not;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -8,6 +7,7 @@ import dev.muster.cli.api.ApiClient;
 import dev.muster.cli.api.ConnectionOptions;
 import dev.muster.cli.api.ExitCodes;
 import dev.muster.cli.output.KeyText;
+import dev.muster.cli.output.ProcessText;
 import dev.muster.cli.output.RestartText;
 import dev.muster.cli.output.Terminal;
 import java.util.ArrayList;

@@ -1,9 +1,8 @@
 package dev.muster.cli.wait;
 
-import dev.muster.cli.output.ProcessText;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.muster.cli.output.KeyText;
-import dev.muster.cli.output.Terminal;
+import dev.muster.cli.output.ProcessText;
 import dev.muster.error.SuggestedCommand;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -63,9 +62,7 @@ public final class ProgressText {
 
   static List<String> failures(JsonNode progress) {
     JsonNode failures = progress.path("failures");
-    return failures.isEmpty()
-        ? List.of()
-        : List.of(ProcessText.table(failures, "item", "reason"));
+    return failures.isEmpty() ? List.of() : List.of(ProcessText.table(failures, "item", "reason"));
   }
 
   /** Says how many processes use the change, and what keeps the canaries from using it. */

@@ -1,6 +1,5 @@
 package dev.muster.coordination.recipe;
 
-import dev.muster.store.replicated.write.Precondition;
 import dev.muster.coordination.CoordinationLimits;
 import dev.muster.coordination.PrimitiveKey;
 import dev.muster.coordination.Primitives;
@@ -11,6 +10,7 @@ import dev.muster.store.core.Path;
 import dev.muster.store.core.Stat;
 import dev.muster.store.replicated.ReplicatedStore;
 import dev.muster.store.replicated.write.OptimisticWriter;
+import dev.muster.store.replicated.write.Precondition;
 import dev.muster.store.replicated.write.WriteDecision;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -78,16 +78,18 @@ public final class Barriers {
 
   /** Lifts a barrier, unless it is lifted already. Fails if the namespace does not exist. */
   public CompletableFuture<Update> lift(PrimitiveKey key, Precondition precondition) {
-    return writer.run(key.path(), state -> {
- Node raised = state.tree().find(raisedPath(key));
- precondition.require("the raised barrier '" + key.name() + "'", raised);
- return raised == null
-                ? new WriteDecision.Return<>(new Update(null, false, state.revision()))
-                : Primitives.submit(
-                    state,
-                    key,
-                    List.of(new Change.Delete(raisedPath(key))),
-                    done -> new Update(null, true, done.revision()));
-});
+    return writer.run(
+        key.path(),
+        state -> {
+          Node raised = state.tree().find(raisedPath(key));
+          precondition.require("the raised barrier '" + key.name() + "'", raised);
+          return raised == null
+              ? new WriteDecision.Return<>(new Update(null, false, state.revision()))
+              : Primitives.submit(
+                  state,
+                  key,
+                  List.of(new Change.Delete(raisedPath(key))),
+                  done -> new Update(null, true, done.revision()));
+        });
   }
 }

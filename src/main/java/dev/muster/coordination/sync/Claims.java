@@ -219,9 +219,12 @@ public final class Claims {
             SyncKey first = keys.iterator().next();
             if (token != null && token == NO_TOKEN && plan.read(first).holder(session) != null) {
               throw new MusterException(
-                  ErrorCode.STALE_TOKEN, "The session no longer waits for " + first + ": it holds it now.");
+                  ErrorCode.STALE_TOKEN,
+                  "The session no longer waits for " + first + ": it holds it now.");
             }
-            throw token == null || token == NO_TOKEN ? ClaimChecks.notHeld(first, session) : new Fence(first, token).staleError();
+            throw token == null || token == NO_TOKEN
+                ? ClaimChecks.notHeld(first, session)
+                : new Fence(first, token).staleError();
           }
           auditChanges.apply(state).forEach(plan::add);
           if (handOver) {

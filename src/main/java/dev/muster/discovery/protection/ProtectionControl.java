@@ -1,11 +1,10 @@
 package dev.muster.discovery.protection;
 
-import dev.muster.error.ErrorCode;
-import org.jspecify.annotations.Nullable;
 import dev.muster.discovery.InvalidInstanceException;
 import dev.muster.discovery.instance.DiscoveryErrors;
 import dev.muster.discovery.instance.Instance;
 import dev.muster.discovery.instance.InstanceKey;
+import dev.muster.error.ErrorCode;
 import dev.muster.error.MusterException;
 import dev.muster.store.core.Change;
 import dev.muster.store.core.Guard;
@@ -17,6 +16,7 @@ import dev.muster.store.replicated.ReplicatedStore;
 import dev.muster.store.replicated.write.RetryLoop;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Lets operators end a mass-failure protection, which starts the grace period of the expired
@@ -31,7 +31,8 @@ public final class ProtectionControl {
   }
 
   /** Ends a service's protection, if it has one, and yields the resulting revision. */
-  public CompletableFuture<Long> endForService(String namespace, String service, @Nullable Long sinceMillis) {
+  public CompletableFuture<Long> endForService(
+      String namespace, String service, @Nullable Long sinceMillis) {
     Path path = Protection.pathOf(InstanceKey.servicePath(namespace, service));
     return store
         .linearizable()

@@ -1,6 +1,5 @@
 package dev.muster.gitsource.service;
 
-import dev.muster.store.replicated.write.Precondition;
 import static dev.muster.concurrent.Blocking.await;
 
 import dev.muster.access.permission.Address;
@@ -41,6 +40,7 @@ import dev.muster.service.watch.ReadOptions;
 import dev.muster.store.core.State;
 import dev.muster.store.namespace.NamespaceNodes;
 import dev.muster.store.replicated.ReplicatedStore;
+import dev.muster.store.replicated.write.Precondition;
 import io.smallrye.mutiny.Uni;
 import jakarta.inject.Singleton;
 import java.time.Duration;
@@ -191,7 +191,9 @@ public class SourceService {
 
   public Uni<Versioned<Deleted>> delete(Call call, String namespace, Precondition precondition) {
     return administer(call, Action.SOURCE_DELETE, namespace)
-        .submit(() -> sources.delete(namespace, precondition), revision -> Deleted.at(revision, namespace));
+        .submit(
+            () -> sources.delete(namespace, precondition),
+            revision -> Deleted.at(revision, namespace));
   }
 
   /**

@@ -1,7 +1,5 @@
 package dev.muster.service.access;
 
-import dev.muster.store.core.Node;
-import dev.muster.store.replicated.write.Precondition;
 import static dev.muster.service.access.AccessService.ACCESS;
 
 import dev.muster.access.token.Token;
@@ -13,7 +11,9 @@ import dev.muster.service.Deleted;
 import dev.muster.service.Versioned;
 import dev.muster.service.watch.BlockingQueries;
 import dev.muster.service.watch.ReadOptions;
+import dev.muster.store.core.Node;
 import dev.muster.store.core.State;
+import dev.muster.store.replicated.write.Precondition;
 import io.smallrye.mutiny.Uni;
 import jakarta.inject.Singleton;
 import java.time.Instant;
@@ -41,7 +41,7 @@ public class TokenService {
       String createdBy,
       @Nullable String expires,
       @Nullable String lastUsed,
- long revision) {}
+      long revision) {}
 
   public record TokenPage(List<TokenInfo> tokens, @Nullable String next) {}
 
@@ -73,20 +73,19 @@ public class TokenService {
         .submit(
             () ->
                 tokens.delete(
-name,
-precondition,
+                    name,
+                    precondition,
                     call.recordAuditDetails(
                         Action.TOKEN_DELETE, AUDIT_SUBJECT_PREFIX + name, Map.of())),
             revision -> Deleted.at(revision, name));
   }
 
   private static TokenPage page(State state, Cursor cursor) {
-    return cursor.page(
-        Tokens.nodes(state), TokenService::info, TokenPage::new);
+    return cursor.page(Tokens.nodes(state), TokenService::info, TokenPage::new);
   }
 
   private static TokenInfo info(String name, Node node) {
- Token token = Token.of(name, node);
+    Token token = Token.of(name, node);
     return new TokenInfo(
         token.name(),
         token.roles(),
@@ -94,7 +93,7 @@ precondition,
         token.createdBy(),
         timestamp(token.expiresMillis()),
         timestamp(token.lastUsedMillis()),
- node.stat().modifiedRevision());
+        node.stat().modifiedRevision());
   }
 
   static @Nullable String timestamp(@Nullable Long millis) {

@@ -1,6 +1,5 @@
 package dev.muster.service.coordination;
 
-import dev.muster.store.replicated.write.Precondition;
 import static dev.muster.service.coordination.CoordinationCalls.address;
 
 import dev.muster.coordination.PrimitiveKey;
@@ -17,6 +16,7 @@ import dev.muster.service.watch.WatchPoint;
 import dev.muster.store.core.Node;
 import dev.muster.store.core.Stat;
 import dev.muster.store.core.State;
+import dev.muster.store.replicated.write.Precondition;
 import io.smallrye.mutiny.Uni;
 import jakarta.inject.Singleton;
 import java.util.List;
@@ -92,7 +92,8 @@ public class BarrierService {
             update -> updated(key, update).createdIf(update.changed()));
   }
 
-  public Uni<Versioned<BarrierStatus>> lift(Call call, PrimitiveKey key, Precondition precondition) {
+  public Uni<Versioned<BarrierStatus>> lift(
+      Call call, PrimitiveKey key, Precondition precondition) {
     return call.perform(Action.BARRIER_DELETE, address(key))
         .submit(() -> fenced(call).lift(key, precondition), update -> updated(key, update));
   }

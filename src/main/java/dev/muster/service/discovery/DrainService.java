@@ -1,10 +1,9 @@
 package dev.muster.service.discovery;
 
-import java.util.Objects;
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import dev.muster.discovery.catalog.Failover;
 import dev.muster.discovery.catalog.TrafficCounts;
 import dev.muster.discovery.catalog.TrafficStatus;
-import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import dev.muster.discovery.instance.InstanceKey;
 import dev.muster.discovery.registration.InstanceDrains;
 import dev.muster.discovery.registration.InstanceDrains.Drain;
@@ -24,6 +23,7 @@ import io.smallrye.mutiny.Uni;
 import jakarta.inject.Singleton;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
@@ -58,8 +58,8 @@ public class DrainService {
       @Nullable Long drainingSinceMillis,
       long revision,
       @JsonUnwrapped @Nullable DrainProgress progress,
- @Nullable Boolean lastServing,
- @Nullable List<String> warnings) {}
+      @Nullable Boolean lastServing,
+      @Nullable List<String> warnings) {}
 
   public record DrainProgress(
       boolean drained,
@@ -67,7 +67,8 @@ public class DrainService {
       long unconfirmedTotal,
       long notKept,
       List<String> silentNodes) {
-    static DrainProgress of(ClusterSubscriptions.DrainCheckResult result, List<Subscriber> unconfirmed) {
+    static DrainProgress of(
+        ClusterSubscriptions.DrainCheckResult result, List<Subscriber> unconfirmed) {
       return new DrainProgress(
           result.isComplete(),
           unconfirmed,
@@ -122,17 +123,21 @@ public class DrainService {
     Drain drain = find(state, key);
     return drain.sinceMillis() == null
         ? Uni.createFrom().item(status(drain, null))
-        : progress(call, drain, Duration.ZERO, () -> false).map(progress -> status(drain, progress));
+        : progress(call, drain, Duration.ZERO, () -> false)
+            .map(progress -> status(drain, progress));
   }
 
-  private Uni<DrainProgress> progress(Call call, Drain drain, Duration timeout, BooleanSupplier stopped) {
+  private Uni<DrainProgress> progress(
+      Call call, Drain drain, Duration timeout, BooleanSupplier stopped) {
     var check =
         new ClusterSubscriptions.DrainCheck(
             drain.key().servicePath(), drain.createdRevision(), drain.revision());
     BooleanSupplier abandoned = () -> stopped.getAsBoolean() || !drain.isInEffect(store.local());
     return Uni.createFrom()
         .completionStage(() -> subscribers.awaitConfirmations(check, timeout.toMillis(), abandoned))
-        .flatMap(result -> Subscriber.allOf(call, store.local(), drain.key().namespace(), result.unconfirmed()).map(unconfirmed -> DrainProgress.of(result, unconfirmed)));
+        .flatMap(result ->
+            Subscriber.allOf(call, store.local(), drain.key().namespace(), result.unconfirmed())
+                .map(unconfirmed -> DrainProgress.of(result, unconfirmed)));
   }
 
   /**
@@ -175,7 +180,7 @@ public class DrainService {
             since,
             drain.revision(),
             progress,
- since == null && isLastServing(store.local(), drain.key()) ? true : null,
- since == null ? null : DownWarning.of(store.local(), drain.key().servicePath())));
+            since == null && isLastServing(store.local(), drain.key()) ? true : null,
+            since == null ? null : DownWarning.of(store.local(), drain.key().servicePath())));
   }
 }

@@ -1,10 +1,6 @@
 package dev.muster.service.discovery;
 
-import dev.muster.error.MusterException;
-import dev.muster.error.ErrorCode;
 import static dev.muster.concurrent.Blocking.await;
-
-
 import static dev.muster.concurrent.Blocking.computeOnWorker;
 
 import dev.muster.access.permission.Address;
@@ -12,6 +8,8 @@ import dev.muster.access.permission.Verb;
 import dev.muster.discovery.registration.HostMaintenance;
 import dev.muster.discovery.registration.HostMaintenance.Impact;
 import dev.muster.discovery.registration.HostMaintenance.Updated;
+import dev.muster.error.ErrorCode;
+import dev.muster.error.MusterException;
 import dev.muster.service.Action;
 import dev.muster.service.Addresses;
 import dev.muster.service.Call;
@@ -78,14 +76,17 @@ public class HostService {
         .run(() -> queries.readOnWorker(call, options, state -> preview(call, state, address)));
   }
 
-  /** Begins a maintenance. Fails if its preview has a warning beyond the expected ones, if given. */
-  public Uni<Versioned<MaintenanceChanged>> beginMaintenance(Call call, String address, String reason, @Nullable List<String> expectedWarnings) {
+  /**
+   * Begins a maintenance. Fails if its preview has a warning beyond the expected ones, if given.
+   */
+  public Uni<Versioned<MaintenanceChanged>> beginMaintenance(
+      Call call, String address, String reason, @Nullable List<String> expectedWarnings) {
     return call.perform(Action.MAINTENANCE_PUT, HOSTS)
         .runBlocking(() -> {
           if (expectedWarnings != null) {
- requireExpected(call, address, expectedWarnings);
- }
- Updated done = hosts.by(call.actor()).begin(address, reason);
+            requireExpected(call, address, expectedWarnings);
+          }
+          Updated done = hosts.by(call.actor()).begin(address, reason);
           var preview = computeOnWorker(() -> preview(call, store.local(), done.address()));
           return changed(done, preview.warnings());
         });
@@ -102,7 +103,8 @@ public class HostService {
     if (warnings != null && !expected.containsAll(warnings)) {
       throw new MusterException(
           ErrorCode.REVISION_CONFLICT,
-          "The maintenance has not begun, because its effect has changed. " + String.join(" ", warnings));
+          "The maintenance has not begun, because its effect has changed. "
+              + String.join(" ", warnings));
     }
   }
 

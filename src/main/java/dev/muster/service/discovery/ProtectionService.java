@@ -48,14 +48,16 @@ public class ProtectionService {
                 .flatMap(state -> Workers.offload(() -> page(state, cursor))));
   }
 
-  public Uni<Versioned<ZoneProtectionEnded>> endForZone(Call call, String zone, @Nullable Long sinceMillis) {
+  public Uni<Versioned<ZoneProtectionEnded>> endForZone(
+      Call call, String zone, @Nullable Long sinceMillis) {
     return call.perform(Action.ZONE_PROTECTION_DELETE, ZONES)
         .submit(
             () -> protections.endForZone(zone, sinceMillis),
             revision -> Versioned.at(revision, new ZoneProtectionEnded(zone, revision)));
   }
 
-  public Uni<Versioned<ServiceProtectionEnded>> endForService(Call call, ServiceKey key, @Nullable Long sinceMillis) {
+  public Uni<Versioned<ServiceProtectionEnded>> endForService(
+      Call call, ServiceKey key, @Nullable Long sinceMillis) {
     return call.perform(Action.PROTECTION_DELETE, key.address())
         .submit(
             () -> protections.endForService(key.namespace(), key.name(), sinceMillis),

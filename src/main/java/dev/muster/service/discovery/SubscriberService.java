@@ -2,18 +2,17 @@ package dev.muster.service.discovery;
 
 import static dev.muster.concurrent.Blocking.await;
 
-
-import dev.muster.service.Workers;
-import dev.muster.store.core.State;
-import dev.muster.service.config.rollout.ProcessNames;
 import dev.muster.error.ErrorCode;
 import dev.muster.error.MusterException;
 import dev.muster.service.Action;
 import dev.muster.service.Call;
 import dev.muster.service.NamespaceChecks;
 import dev.muster.service.Versioned;
+import dev.muster.service.Workers;
 import dev.muster.service.config.denial.ProcessOwnership;
+import dev.muster.service.config.rollout.ProcessNames;
 import dev.muster.store.core.Path;
+import dev.muster.store.core.State;
 import dev.muster.store.replicated.ReplicatedStore;
 import dev.muster.store.replicated.UnavailableException;
 import dev.muster.subscription.ClientIdentity;
@@ -41,8 +40,8 @@ public class SubscriberService {
 
   public record Subscriber(
       @Nullable String client,
- @Nullable String instance,
- @Schema(enumeration = {"poll", "stream", "read"}) String kind,
+      @Nullable String instance,
+      @Schema(enumeration = {"poll", "stream", "read"}) String kind,
       String address,
       String userAgent,
       String query,
@@ -52,7 +51,8 @@ public class SubscriberService {
       boolean connected,
       long heardSecondsAgo) {
     /** Describes subscribers, on a worker unless there are none. */
-    static Uni<List<Subscriber>> allOf(Call call, State state, String namespace, List<SubscriberStatus> all) {
+    static Uni<List<Subscriber>> allOf(
+        Call call, State state, String namespace, List<SubscriberStatus> all) {
       if (all.isEmpty()) {
         return Uni.createFrom().item(List.of());
       }
@@ -66,8 +66,8 @@ public class SubscriberService {
       ClientIdentity client = status.identity();
       return new Subscriber(
           client.client(),
- names.instanceOf(client.client()),
- status.kind().text(),
+          names.instanceOf(client.client()),
+          status.kind().text(),
           client.address(),
           client.agent(),
           status.query(),
@@ -99,7 +99,9 @@ public class SubscriberService {
               state.revision(),
               new SubscriberList(
                   key.name(),
-                  await(Subscriber.allOf(call, state, key.namespace(), found.entries()).subscribeAsCompletionStage()),
+                  await(
+                      Subscriber.allOf(call, state, key.namespace(), found.entries())
+                          .subscribeAsCompletionStage()),
                   found.total(),
                   found.untracked(),
                   List.copyOf(found.silentNodes())));

@@ -111,13 +111,21 @@ public class NamespaceService {
   }
 
   /**
-   * Deletes a namespace, which must be empty unless {@code force} is set. Fails if it has another number of items or services than a given one.
+   * Deletes a namespace, which must be empty unless {@code force} is set. Fails if it has another
+   * number of items or services than a given one.
    */
-  public Uni<Versioned<Deleted>> delete(Call call, String name, boolean force, Precondition precondition, @Nullable Integer items, @Nullable Integer services) {
+  public Uni<Versioned<Deleted>> delete(
+      Call call,
+      String name,
+      boolean force,
+      Precondition precondition,
+      @Nullable Integer items,
+      @Nullable Integer services) {
     return call.perform(Action.NAMESPACE_DELETE, address(name))
         .runBlocking(() -> {
           if (items != null || services != null) {
-            NamespaceUsage.of(call, await(call.store().linearizable()), name).require(items, services);
+            NamespaceUsage.of(call, await(call.store().linearizable()), name)
+                .require(items, services);
           }
           var writer = new Namespaces(call.store());
           WriteResult result = await(writer.delete(name, force, precondition));

@@ -1,10 +1,10 @@
 package dev.muster.service.namespace;
 
-import dev.muster.error.MusterException;
-import dev.muster.error.ErrorCode;
 import dev.muster.config.change.NamespaceQuota;
 import dev.muster.config.item.ConfigPages;
 import dev.muster.config.item.Configs;
+import dev.muster.error.ErrorCode;
+import dev.muster.error.MusterException;
 import dev.muster.service.Addresses;
 import dev.muster.service.Call;
 import dev.muster.service.Visibility;

@@ -1,6 +1,5 @@
 package dev.muster.service.supervision;
 
-import dev.muster.service.config.rollout.ProcessNames;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.muster.access.role.Roles;
@@ -16,6 +15,7 @@ import dev.muster.service.Addresses;
 import dev.muster.service.Call;
 import dev.muster.service.NamespaceChecks;
 import dev.muster.service.Versioned;
+import dev.muster.service.config.rollout.ProcessNames;
 import dev.muster.service.supervision.traffic.ApplicationTraffic;
 import dev.muster.service.watch.BlockingQueries;
 import dev.muster.service.watch.Observation;
@@ -134,7 +134,11 @@ public class ApplicationService {
                   .filter(Objects::nonNull)
                   .distinct()
                   .toList();
-          return ApplicationTraffic.of(traffic, new Traffic.Key(namespace, name), clients, new ProcessNames(call, state, namespace));
+          return ApplicationTraffic.of(
+              traffic,
+              new Traffic.Key(namespace, name),
+              clients,
+              new ProcessNames(call, state, namespace));
         };
     return call.list(Addresses.configs(NamespaceChecks.requireName(namespace)))
         .run(() -> queries.readOnWorker(call, options, reader));

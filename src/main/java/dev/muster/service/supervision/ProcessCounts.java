@@ -16,7 +16,7 @@ public record ProcessCounts(
     int rollingOut,
     int rejecting,
     int denied,
- int unhealthy) {
+    int unhealthy) {
   static ProcessCounts of(List<ProcessStatus> processes) {
     List<Status> all = processes.stream().map(ProcessStatus::status).toList();
     return new ProcessCounts(
@@ -29,6 +29,11 @@ public record ProcessCounts(
         Collections.frequency(all, Status.ROLLING_OUT),
         Collections.frequency(all, Status.REJECTING),
         Collections.frequency(all, Status.DENIED),
-        (int) processes.stream().map(ProcessStatus::instance).filter(each -> each != null && each.criticalSinceMillis() != null && !each.isDrained()).count());
+        (int)
+            processes.stream()
+                .map(ProcessStatus::instance)
+                .filter(
+                    each -> each != null && each.criticalSinceMillis() != null && !each.isDrained())
+                .count());
   }
 }

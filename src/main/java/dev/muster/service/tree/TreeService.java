@@ -212,7 +212,11 @@ public class TreeService {
   }
 
   public Uni<Versioned<NodeDeleted>> delete(
-      Call call, Path path, boolean recursive, Precondition precondition, @Nullable Long unchangedSince) {
+      Call call,
+      Path path,
+      boolean recursive,
+      Precondition precondition,
+      @Nullable Long unchangedSince) {
     Supplier<CompletionStage<Reply.Done>> submit =
         () -> call.fenced(tree, RawTree::new).delete(path, recursive, precondition, unchangedSince);
     Predicate<State> isPrivate = state -> PrivateZnodes.affectedByDelete(state, path, recursive);

@@ -168,7 +168,7 @@ record BakePolicy(Trial trial, long overMillis, Set<Cohort> ranBefore, Set<Strin
   /** A rollback's reason is stored in the history, and a client's message may quote a secret. */
   @Override
   public Reason describe(Failure rejection, String process, String items) {
- return ReasonKind.REJECTED_BY.of(process);
+    return ReasonKind.REJECTED_BY.of(process);
   }
 
   /**

@@ -1,7 +1,5 @@
 package dev.muster.supervision.controller;
 
-import dev.muster.supervision.run.Failure;
-import java.util.stream.Stream;
 import dev.muster.config.application.process.RegisteredInstance;
 import dev.muster.config.rollout.ChangeRollout;
 import dev.muster.config.rollout.Cohort;
@@ -13,6 +11,7 @@ import dev.muster.supervision.controller.evidence.EvidenceReader;
 import dev.muster.supervision.controller.evidence.Member;
 import dev.muster.supervision.controller.evidence.Member.Condition;
 import dev.muster.supervision.controller.evidence.Trial;
+import dev.muster.supervision.run.Failure;
 import dev.muster.supervision.run.Run;
 import dev.muster.supervision.run.Runs;
 import dev.muster.supervision.run.Use;
@@ -28,6 +27,7 @@ import java.util.TreeSet;
 import java.util.function.BiPredicate;
 import java.util.function.LongUnaryOperator;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * What a rollout's clients have made of its canary, as any node can tell from the state.
@@ -67,8 +67,6 @@ public record CanaryProgress(
       return (int) clients.values().stream().filter(filter).count();
     }
   }
-
-  
 
   /** Reads every process and every delivery record of the canary, so it can be slow. */
   public static CanaryProgress of(
@@ -169,7 +167,7 @@ public record CanaryProgress(
   }
 
   private static int canaries(Stream<Member> members, Condition condition) {
- return members
+    return members
         .filter(each -> each.use() != Use.NONE && each.condition() == condition)
         .mapToInt(each -> each.run().health().instanceCount())
         .sum();

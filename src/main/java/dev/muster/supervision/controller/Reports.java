@@ -1,12 +1,12 @@
 package dev.muster.supervision.controller;
 
-import dev.muster.supervision.controller.evidence.Member;
 import dev.muster.config.reason.Reason;
 import dev.muster.config.reason.ReasonKind;
 import dev.muster.config.rollout.Cohort;
 import dev.muster.config.rollout.RolloutCondition;
 import dev.muster.supervision.controller.Decision.Halt;
 import dev.muster.supervision.controller.evidence.Evidence;
+import dev.muster.supervision.controller.evidence.Member;
 import dev.muster.supervision.controller.evidence.Trial;
 import dev.muster.supervision.controller.signal.Wording;
 import dev.muster.supervision.run.Failure;

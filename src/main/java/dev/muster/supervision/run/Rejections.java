@@ -1,6 +1,5 @@
 package dev.muster.supervision.run;
 
-import org.jspecify.annotations.Nullable;
 import dev.muster.config.application.process.ClientProcess;
 import dev.muster.config.application.process.Processes;
 import dev.muster.config.application.process.RegisteredInstance;
@@ -16,6 +15,7 @@ import java.util.Objects;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Finds the published items that processes have rejected. A rejected canary halts its rollout. */
 public final class Rejections {
@@ -34,7 +34,7 @@ public final class Rejections {
       long revision,
       SortedSet<String> applications,
       List<Failure> failures,
- @Nullable RegisteredInstance firstInstance) {}
+      @Nullable RegisteredInstance firstInstance) {}
 
   /** Visits every item that has delivery records, so call it on a worker. */
   public static List<Rejection> find(

@@ -1,7 +1,5 @@
 package dev.muster.supervision.run;
 
-import dev.muster.config.rollout.ChangeRollout;
-import java.util.HashMap;
 import dev.muster.config.application.process.ClientProcess;
 import dev.muster.config.application.process.ProcessRecord;
 import dev.muster.config.application.process.ProcessRecord.Kind;
@@ -13,6 +11,7 @@ import dev.muster.config.history.Releases;
 import dev.muster.config.item.Configs;
 import dev.muster.config.restart.Consent;
 import dev.muster.config.restart.Restarts;
+import dev.muster.config.rollout.ChangeRollout;
 import dev.muster.config.rollout.Rollouts;
 import dev.muster.store.core.Path;
 import dev.muster.store.core.Stat;
@@ -23,6 +22,7 @@ import dev.muster.supervision.run.Run.Phase;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -70,7 +70,8 @@ public final class Runs {
   public static Map<String, SortedSet<String>> rejectedItems(State state, String namespace) {
     Map<String, Long> published = new HashMap<>();
     mayBeRejected(state, namespace)
-        .forEach(item -> published.put(item, Configs.revision(state, Configs.path(namespace, item))));
+        .forEach(
+            item -> published.put(item, Configs.revision(state, Configs.path(namespace, item))));
     Map<String, Long> canaries = new HashMap<>();
     ChangeRollout.list(state, namespace).stream()
         .flatMap(rollout -> rollout.items().stream())

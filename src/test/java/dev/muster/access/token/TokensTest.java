@@ -133,7 +133,9 @@ class TokensTest {
     String expiring = create("expiring", 60L);
     get(tokens.delete("deleted", new Precondition.None(), EVENT));
     assertRejected(ErrorCode.INVALID_TOKEN, () -> tokens.authenticate(deleted));
-    assertRejected(ErrorCode.UNKNOWN_TOKEN, () -> get(tokens.delete("deleted", new Precondition.None(), EVENT)));
+    assertRejected(
+        ErrorCode.UNKNOWN_TOKEN,
+        () -> get(tokens.delete("deleted", new Precondition.None(), EVENT)));
 
     now += 59_999;
     assertEquals("expiring", tokens.authenticate(expiring).name());

@@ -1,5 +1,6 @@
 package dev.muster.bridge.follow;
 
+import dev.muster.store.replicated.write.Precondition;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
@@ -63,12 +64,12 @@ class StandbyAccessTest {
     west.poll();
     assertEquals(revision, west.store.local().revision());
 
-    tokens(east).delete("cart", EVENT).join();
+    tokens(east).delete("cart", new Precondition.None(), EVENT).join();
     String renewed = createToken(east, "cart", "app");
     west.poll();
     assertInvalid(west, token);
     assertEquals(READS_COPY, grants(west, renewed));
-    tokens(east).delete("cart", EVENT).join();
+    tokens(east).delete("cart", new Precondition.None(), EVENT).join();
     west.poll();
     assertInvalid(west, renewed);
   }
@@ -167,7 +168,7 @@ class StandbyAccessTest {
   @Test
   void aTokenThatIsRevokedInTheStandbyStaysRevoked() {
     west.follow(east, true, true);
-    tokens(west).delete("cart", EVENT).join();
+    tokens(west).delete("cart", new Precondition.None(), EVENT).join();
     for (String other : List.of("till", "desk")) {
       String added = createToken(east, other, "app");
       west.poll();
@@ -176,7 +177,7 @@ class StandbyAccessTest {
       assertEquals(List.of("access token cart"), west.gaps());
     }
 
-    tokens(east).delete("cart", EVENT).join();
+    tokens(east).delete("cart", new Precondition.None(), EVENT).join();
     String renewed = createToken(east, "cart", "app");
     west.poll();
     assertEquals(READS_COPY, grants(west, renewed));
@@ -186,7 +187,7 @@ class StandbyAccessTest {
   @Test
   void aRevocationInTheStandbyReachesTheOldPrimary() {
     west.follow(east, true, true);
-    tokens(west).delete("cart", EVENT).join();
+    tokens(west).delete("cart", new Precondition.None(), EVENT).join();
     west.poll();
     west.promote();
     west.upkeep();
@@ -218,7 +219,7 @@ class StandbyAccessTest {
     bank.follow(new Standby(east.store, east.secrets, "bank"), true, true);
     west.poll();
     assertEquals(List.of(READS_COPY.get(0), "read /namespaces/bank"), grants(west, both));
-    tokens(east).delete("both", EVENT).join();
+    tokens(east).delete("both", new Precondition.None(), EVENT).join();
     west.poll();
     bank.poll();
     assertInvalid(west, both);
@@ -231,7 +232,7 @@ class StandbyAccessTest {
     west.promote();
     west.upkeep();
     assertEquals(READS_COPY, grants(west, token));
-    tokens(west).delete("cart", EVENT).join();
+    tokens(west).delete("cart", new Precondition.None(), EVENT).join();
     String added = createToken(west, "added", "app");
 
     east.follow(west, true, true);

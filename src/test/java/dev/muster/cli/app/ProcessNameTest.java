@@ -56,7 +56,11 @@ class ProcessNameTest extends CliFixture {
 
     assertEquals("2", pool("cart", CLIENT));
     assertContains("clients: cart-1\n", ok("rollout", "status", "cart.yaml").out());
-    given().param("client", name).get(api("/rollouts/cart.yaml")).then().body("given", equalTo(true));
+    given()
+        .param("client", name)
+        .get(api("/rollouts/cart.yaml"))
+        .then()
+        .body("given", equalTo(true));
   }
 
   @Test
@@ -87,7 +91,12 @@ class ProcessNameTest extends CliFixture {
     assertEquals("many", pool("cart", CLIENT));
     as(CLIENT).header("If-None-Match", "\"1\"").get(api("/configs/cart.yaml"));
     as(CLIENT).get(api("/services/cart/instances"));
-    String rejected = "clients.findAll { it.client == '" + CLIENT + "' }.rejected.flatten().findAll { it.startsWith('" + namespace + "/') }";
+    String rejected =
+        "clients.findAll { it.client == '"
+            + CLIENT
+            + "' }.rejected.flatten().findAll { it.startsWith('"
+            + namespace
+            + "/') }";
     given().get("/api/v1/clients?search=cart-1").then().body(rejected, empty());
 
     int canary = given().get(api("/rollouts/cart.yaml")).path("rollout.revision");

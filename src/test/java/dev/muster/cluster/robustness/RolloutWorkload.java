@@ -85,6 +85,13 @@ final class RolloutWorkload extends RoundWorkload {
   /** The failure races with the first step, and must halt the rollout in either order. */
   private void halt(String item, long published) throws UnknownOutcome {
     report(item, "spared", "revision=" + published);
+    ClusterClient.await(
+        "a rollout can name its canary",
+        () -> {
+          read(item, "harmed");
+          return client.read(NAMESPACE + "/reports/" + item).json().findValuesAsText("client");
+        },
+        known -> known.contains("harmed"));
     client
         .sendOnce("PUT", rollout(item) + "?clients=harmed&steps=1:1s,2:1h,100", "new")
         .expect(201);

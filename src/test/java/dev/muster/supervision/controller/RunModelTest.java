@@ -230,8 +230,7 @@ class RunModelTest extends SupervisedFleet {
       fleet.failToStart(build);
       run(10 * SECOND);
     }
-    var failures =
-        CanaryProgress.failures(fleet.store.local(), fleet.rollout());
+    var failures = CanaryProgress.failures(fleet.store.local(), fleet.rollout());
     assertEquals(isSecret, failures.get(0).detail().contains("not stored"));
     assertEquals(effect != Effect.GOOD, fleet.rollout().first().isHalted(), fleet::outcome);
   }

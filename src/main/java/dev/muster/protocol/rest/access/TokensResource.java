@@ -1,12 +1,12 @@
 package dev.muster.protocol.rest.access;
 
-import dev.muster.protocol.rest.binding.ApiHeader;
-import dev.muster.protocol.rest.binding.Accepts;
 import static dev.muster.protocol.rest.binding.CurrentRequest.call;
 import static dev.muster.protocol.rest.binding.CurrentRequest.precondition;
 
 import dev.muster.access.token.Tokens;
 import dev.muster.protocol.http.HttpResult;
+import dev.muster.protocol.rest.binding.Accepts;
+import dev.muster.protocol.rest.binding.ApiHeader;
 import dev.muster.protocol.rest.binding.PageParams;
 import dev.muster.protocol.rest.binding.Performs;
 import dev.muster.protocol.rest.binding.ReadParams;
@@ -63,7 +63,7 @@ public class TokensResource {
   @Path("/{token}")
   @Operation(operationId = "deleteToken", summary = "Revoke and delete a token")
   @Performs(Action.TOKEN_DELETE)
-@Accepts(ApiHeader.IF_MATCH)
+  @Accepts(ApiHeader.IF_MATCH)
   public Uni<Versioned<Deleted>> delete(@RestPath String token) {
     return tokens.delete(call(), token, precondition());
   }

@@ -85,7 +85,7 @@ public class BarriersResource {
       operationId = "liftBarrier",
       summary = "Lifts a barrier and releases all waiters (idempotent)")
   @Performs(Action.BARRIER_DELETE)
-@Accepts({ApiHeader.FENCE, ApiHeader.IF_MATCH})
+  @Accepts({ApiHeader.FENCE, ApiHeader.IF_MATCH})
   public Uni<Versioned<BarrierStatus>> lift(@BeanParam BarrierPath path) {
     return barriers.lift(call(), path.key(), precondition());
   }

@@ -57,7 +57,8 @@ public final class CoordinationHttp {
   @Accepts({ApiHeader.SESSION_SECRET_UNLESS_FORCED, ApiHeader.SESSION_EPOCH})
   public record ReleaseParams(
       @RestPath String session,
-      @Parameter(description = TOKEN_DESCRIPTION + ". 0 requires that it is only queued") @RestQuery @Nullable Long token,
+      @Parameter(description = TOKEN_DESCRIPTION + ". 0 requires that it is only queued") @RestQuery
+          @Nullable Long token,
       @Parameter(description = "Releases without the session's secret. Requires `admin`") @RestQuery
           boolean force) {
     Uni<Versioned<ClaimsReleased>> release(

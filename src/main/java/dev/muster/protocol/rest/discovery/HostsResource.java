@@ -1,7 +1,5 @@
 package dev.muster.protocol.rest.discovery;
 
-import java.util.List;
-import org.jspecify.annotations.Nullable;
 import static dev.muster.protocol.rest.binding.CurrentRequest.call;
 
 import dev.muster.discovery.DiscoveryLimits;
@@ -21,10 +19,12 @@ import jakarta.ws.rs.DELETE;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.PUT;
 import jakarta.ws.rs.Path;
+import java.util.List;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 import org.jboss.resteasy.reactive.RestPath;
+import org.jspecify.annotations.Nullable;
 
 @Path("/api/v1/hosts")
 @Tag(name = "Services")
@@ -37,7 +37,7 @@ public class HostsResource {
 
   public record Maintenance(
       @Schema(minLength = 1, maxLength = DiscoveryLimits.MAINTENANCE_BYTES_MAX) String reason,
- @Nullable List<String> expectedWarnings) {}
+      @Nullable List<String> expectedWarnings) {}
 
   @GET
   @Operation(operationId = "listHosts", summary = "List hosts in maintenance")

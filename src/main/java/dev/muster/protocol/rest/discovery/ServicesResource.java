@@ -215,7 +215,10 @@ public class ServicesResource {
       operationId = "endProtection",
       summary = "End a service's mass-failure protection, so unresponsive instances expire")
   @Performs(Action.PROTECTION_DELETE)
-  public Uni<Versioned<ServiceProtectionEnded>> endProtection(@BeanParam ServicePath path, @Parameter(description = "Requires that the protection has this `sinceMillis`") @RestQuery @Nullable Long sinceMillis) {
+  public Uni<Versioned<ServiceProtectionEnded>> endProtection(
+      @BeanParam ServicePath path,
+      @Parameter(description = "Requires that the protection has this `sinceMillis`") @RestQuery
+          @Nullable Long sinceMillis) {
     return protection.endForService(call(), path.key(), sinceMillis);
   }
 

@@ -1,8 +1,5 @@
 package dev.muster.protocol.rest.discovery;
 
-import org.jspecify.annotations.Nullable;
-import org.jboss.resteasy.reactive.RestQuery;
-import org.eclipse.microprofile.openapi.annotations.parameters.Parameter;
 import static dev.muster.protocol.rest.binding.CurrentRequest.call;
 
 import dev.muster.protocol.rest.binding.PageParams;
@@ -19,8 +16,11 @@ import jakarta.ws.rs.DELETE;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.Path;
 import org.eclipse.microprofile.openapi.annotations.Operation;
+import org.eclipse.microprofile.openapi.annotations.parameters.Parameter;
 import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 import org.jboss.resteasy.reactive.RestPath;
+import org.jboss.resteasy.reactive.RestQuery;
+import org.jspecify.annotations.Nullable;
 
 @Path("/api/v1/zones")
 @Tag(name = "Services")
@@ -43,7 +43,10 @@ public class ZonesResource {
       operationId = "endProtectionOfZone",
       summary = "End a zone's mass-failure protection, so unresponsive instances expire")
   @Performs(Action.ZONE_PROTECTION_DELETE)
-  public Uni<Versioned<ZoneProtectionEnded>> endProtection(@RestPath String zone, @Parameter(description = "Requires that the protection has this `sinceMillis`") @RestQuery @Nullable Long sinceMillis) {
+  public Uni<Versioned<ZoneProtectionEnded>> endProtection(
+      @RestPath String zone,
+      @Parameter(description = "Requires that the protection has this `sinceMillis`") @RestQuery
+          @Nullable Long sinceMillis) {
     return protection.endForZone(call(), zone, sinceMillis);
   }
 }

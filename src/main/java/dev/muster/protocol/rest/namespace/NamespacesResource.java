@@ -85,9 +85,11 @@ public class NamespacesResource {
       @RestPath String namespace,
       @Parameter(description = "Also deletes its contents. Otherwise it must be empty") @RestQuery
           boolean force,
- @Parameter(description = "Requires that it has this many items") @RestQuery @Nullable Integer items,
- @Parameter(description = "Requires that it has this many services") @RestQuery @Nullable Integer services) {
- return namespaces.delete(call(), namespace, force, precondition(), items, services);
+      @Parameter(description = "Requires that it has this many items") @RestQuery
+          @Nullable Integer items,
+      @Parameter(description = "Requires that it has this many services") @RestQuery
+          @Nullable Integer services) {
+    return namespaces.delete(call(), namespace, force, precondition(), items, services);
   }
 
   private static ReadOptions options(PollParams poll, boolean counts) {

@@ -214,9 +214,11 @@ public class TreeResource {
   public Uni<Versioned<NodeDeleted>> delete(
       @BeanParam NodePath path,
       @Parameter(description = "Also deletes the descendants") @RestQuery boolean recursive,
- @Parameter(description = "Requires that the node's `subtreeRevision` is at most this") @RestQuery @Nullable Long unchangedSince) {
- Precondition precondition = precondition();
- if (precondition instanceof Precondition.Absent) {
+      @Parameter(description = "Requires that the node's `subtreeRevision` is at most this")
+          @RestQuery
+          @Nullable Long unchangedSince) {
+    Precondition precondition = precondition();
+    if (precondition instanceof Precondition.Absent) {
       throw new MusterException(
           ErrorCode.INVALID_HEADER, "'If-None-Match: *' cannot be used with DELETE.");
     }

@@ -1,7 +1,5 @@
 package dev.muster.service.config.delivery;
 
-import java.util.Collections;
-import java.util.SortedSet;
 import static dev.muster.concurrent.Blocking.await;
 
 import dev.muster.access.permission.Address;
@@ -44,10 +42,12 @@ import dev.muster.supervision.run.Status;
 import io.smallrye.mutiny.Uni;
 import jakarta.inject.Singleton;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.SortedSet;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -204,9 +204,10 @@ public class ListenerService {
       long heardSecondsAgo,
       int follows,
       int behind,
- List<String> rejected,
- List<ClientSubscription> some) {
- static ClientStatus of(ClientSummary client, ProcessLink link, List<String> rejected, State state) {
+      List<String> rejected,
+      List<ClientSubscription> some) {
+    static ClientStatus of(
+        ClientSummary client, ProcessLink link, List<String> rejected, State state) {
       return new ClientStatus(
           client.identity().client(),
           link.application(),
@@ -221,8 +222,8 @@ public class ListenerService {
           TimeUnit.MILLISECONDS.toSeconds(client.lastSeen().idleMillis()),
           client.watching(),
           client.behind(),
- rejected,
- client.sample().stream().map(watch -> ClientSubscription.of(watch, state)).toList());
+          rejected,
+          client.sample().stream().map(watch -> ClientSubscription.of(watch, state)).toList());
     }
   }
 
@@ -360,7 +361,7 @@ public class ListenerService {
     Map<String, Processes> byNamespace = new HashMap<>();
     Function<String, Processes> join = name -> Processes.of(state, name, new RegisteredInstances());
     Map<String, Map<String, SortedSet<String>>> rejections = new HashMap<>();
- List<ClientStatus> clients = new ArrayList<>();
+    List<ClientStatus> clients = new ArrayList<>();
     for (ClientSummary client : found.entries()) {
       String name = client.identity().client();
       ProcessLink link = ProcessLink.NONE;

@@ -1,6 +1,5 @@
 package dev.muster.service.config.delivery;
 
-import dev.muster.service.config.rollout.ProcessNames;
 import dev.muster.access.permission.Verb;
 import dev.muster.config.WriteResult;
 import dev.muster.config.delivery.Deliveries;
@@ -29,6 +28,7 @@ import dev.muster.service.config.ItemKey;
 import dev.muster.service.config.ProcessTracker;
 import dev.muster.service.config.WriteResults;
 import dev.muster.service.config.denial.ProcessOwnership;
+import dev.muster.service.config.rollout.ProcessNames;
 import dev.muster.service.watch.BlockingQueries;
 import dev.muster.service.watch.Observation;
 import dev.muster.service.watch.ReadOptions;
@@ -112,8 +112,8 @@ public class ReportService {
 
   /** A client's latest delivery, followed by its earlier ones. */
   public record ClientReport(
- String client,
- @Nullable String instance,
+      String client,
+      @Nullable String instance,
       long revision,
       String result,
       @Nullable String failure,
@@ -298,7 +298,7 @@ public class ReportService {
                         lastChange(state, reports),
                         lastChange(state, Rollouts.path(key.namespace()))));
             return Observation.of(version, () -> page(call, state, key, filter, cursor, version))
-.slowIf(true);
+                .slowIf(true);
           }
 
           @Override
@@ -318,7 +318,7 @@ public class ReportService {
   }
 
   private static ReportPage page(
-Call call, State state, ItemKey key, ReportFilter filter, Cursor cursor, long version) {
+      Call call, State state, ItemKey key, ReportFilter filter, Cursor cursor, long version) {
     long current = Configs.revision(state, key.path());
     List<Recipient> recipients = Deliveries.recipients(state, key.namespace(), key.name());
     NavigableMap<String, Recipient> byClient = new TreeMap<>();
@@ -329,11 +329,12 @@ Call call, State state, ItemKey key, ReportFilter filter, Cursor cursor, long ve
     Rollout rollout = Rollouts.find(state, key.namespace(), key.name());
     KeyDisclosure disclosure = new KeyDisclosure(state, key.namespace(), key.name());
     var names = new ProcessNames(call, state, key.namespace());
- return cursor.<Recipient, ClientReport, ReportPage>page(
+    return cursor.<Recipient, ClientReport, ReportPage>page(
         byClient,
         (client, each) ->
             filter.matches(each, isBehind.test(each.last()))
-                ? describe(each, names, disclosure.filter(each.last().keys()), isBehind.test(each.last()))
+                ? describe(
+                    each, names, disclosure.filter(each.last().keys()), isBehind.test(each.last()))
                 : null,
         (page, next) ->
             new ReportPage(
@@ -349,12 +350,13 @@ Call call, State state, ItemKey key, ReportFilter filter, Cursor cursor, long ve
                 version));
   }
 
-  private static ClientReport describe(Recipient recipient, ProcessNames names, UnusedKeys keys, boolean isBehind) {
+  private static ClientReport describe(
+      Recipient recipient, ProcessNames names, UnusedKeys keys, boolean isBehind) {
     DeliveryStatus last = DeliveryStatus.of(recipient.last());
     return new ClientReport(
         recipient.client(),
- names.instanceOf(recipient.client()),
- last.revision,
+        names.instanceOf(recipient.client()),
+        last.revision,
         last.result,
         last.failure,
         keys.restart(),

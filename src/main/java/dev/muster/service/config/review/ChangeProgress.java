@@ -1,7 +1,5 @@
 package dev.muster.service.config.review;
 
-import dev.muster.service.config.rollout.ProcessNames;
-import dev.muster.supervision.run.Failure;
 import dev.muster.config.application.process.Processes;
 import dev.muster.config.change.source.Overtaking;
 import dev.muster.config.delivery.CanaryKeys;
@@ -15,12 +13,13 @@ import dev.muster.config.rollout.RolloutPlan;
 import dev.muster.service.Call;
 import dev.muster.service.config.VisibleApplications;
 import dev.muster.service.config.rollout.CanaryApplication;
+import dev.muster.service.config.rollout.ProcessNames;
 import dev.muster.service.config.rollout.RegisteredInstances;
 import dev.muster.service.config.rollout.RolloutSummary;
 import dev.muster.store.core.State;
 import dev.muster.store.replicated.ClusterClock;
 import dev.muster.supervision.controller.CanaryProgress;
-
+import dev.muster.supervision.run.Failure;
 import dev.muster.supervision.run.Runs;
 import java.time.Instant;
 import java.util.List;
@@ -48,7 +47,8 @@ public record ChangeProgress(
   private static final int FAILURES_MAX = 100;
 
   /** A client's report that it cannot use an item of the canary. */
-  public record CanaryFailure(String client, @Nullable String instance, String item, String reason) {}
+  public record CanaryFailure(
+      String client, @Nullable String instance, String item, String reason) {}
 
   /** Describes a change whose rollout is running, paused or halted. Call it on a worker. */
   static ChangeProgress rollingOut(
@@ -99,7 +99,8 @@ public record ChangeProgress(
             .filter(visible::includes)
             .toList();
     ChangeRecord.Canary aborted = published == 0 ? request.endedCanary(state, namespace) : null;
-    List<Failure> failures = aborted == null
+    List<Failure> failures =
+        aborted == null
             ? List.of()
             : abortedFailures(state, namespace, request, aborted.revision());
     String why =
@@ -125,15 +126,24 @@ public record ChangeProgress(
 
   /** Keeps the first reports of the clients whose applications the caller may see. */
   private static List<CanaryFailure> onlyVisible(
-      List<Failure> failures, Call call, State state, String namespace, VisibleApplications visible) {
+      List<Failure> failures,
+      Call call,
+      State state,
+      String namespace,
+      VisibleApplications visible) {
     return failures.stream()
         .filter(failure ->
             Processes.of(state, namespace, new RegisteredInstances())
                 .applicationsOf(failure.client())
                 .stream()
                 .allMatch(visible::includes))
- .limit(FAILURES_MAX)
- .map(each -> new CanaryFailure(each.client(), new ProcessNames(call, state, namespace).instanceOf(each.client()), each.item(), each.detail()))
+        .limit(FAILURES_MAX)
+        .map(each ->
+            new CanaryFailure(
+                each.client(),
+                new ProcessNames(call, state, namespace).instanceOf(each.client()),
+                each.item(),
+                each.detail()))
         .toList();
   }
 
@@ -142,8 +152,7 @@ public record ChangeProgress(
       State state, String namespace, ChangeRequest request, long revision) {
     return request
         .itemNames()
-        .flatMap(item ->
-            Runs.failures(state, namespace, Map.of(item, revision)).stream())
+        .flatMap(item -> Runs.failures(state, namespace, Map.of(item, revision)).stream())
         .limit(FAILURES_MAX)
         .toList();
   }

@@ -1,19 +1,28 @@
 package dev.muster.service.config.rollout;
 
-import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import dev.muster.service.config.VisibleApplications;
 import dev.muster.supervision.controller.CanaryProgress;
 import dev.muster.supervision.controller.CanaryProgress.ApplicationProgress;
 import dev.muster.supervision.run.Use;
 import java.util.List;
+import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.jspecify.annotations.Nullable;
 
 /** The canary's clients and instances in one application. */
 public record CanaryApplication(
     String name,
     List<String> items,
- @Schema(enumeration = {"failing", "not-tried", "needs-restart", "applied", "healthy", "received"}) String verdict,
- int received,
+    @Schema(
+            enumeration = {
+              "failing",
+              "not-tried",
+              "needs-restart",
+              "applied",
+              "healthy",
+              "received"
+            })
+        String verdict,
+    int received,
     int applied,
     int needsRestart,
     int failed,
@@ -38,7 +47,7 @@ public record CanaryApplication(
     return new CanaryApplication(
         application.name(),
         application.items().stream().filter(visible::includesItem).toList(),
- verdict(application),
+        verdict(application),
         application.count(use -> !use.isReported()),
         application.count(Use::isApplied),
         application.count(Use.NEEDS_RESTART::equals),

@@ -1,23 +1,22 @@
 package dev.muster.service.config.rollout;
 
-import dev.muster.config.delivery.Deliveries;
-import java.util.HashSet;
-import dev.muster.error.MusterException;
-import dev.muster.config.rollout.Rollouts;
-import dev.muster.config.rollout.Rollout;
-import dev.muster.service.Addresses;
 import dev.muster.access.permission.Verb;
-import dev.muster.store.core.State;
-import dev.muster.service.Call;
 import dev.muster.config.application.process.ClientProcess;
 import dev.muster.config.application.process.Processes;
 import dev.muster.config.application.process.RegisteredInstance;
+import dev.muster.config.delivery.Deliveries;
+import dev.muster.config.rollout.Rollout;
+import dev.muster.config.rollout.Rollouts;
+import dev.muster.error.MusterException;
+import dev.muster.service.Addresses;
+import dev.muster.service.Call;
+import dev.muster.store.core.State;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
-
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -51,8 +50,8 @@ public final class ProcessNames {
   }
 
   /**
-   * Returns the clients that a name selects: the one with that name, and that of the instance
- * with that ID. Several services can use an ID, so the item's readers take precedence.
+   * Returns the clients that a name selects: the one with that name, and that of the instance with
+   * that ID. Several services can use an ID, so the item's readers take precedence.
    */
   List<String> clientsNamed(String name, String item) {
     List<String> named = named(name, readersOf(item));
@@ -75,7 +74,7 @@ public final class ProcessNames {
     SortedSet<String> clients = new TreeSet<>();
     for (String name : names) {
       List<String> named = clientsNamed(name, item);
- if (named.isEmpty() && !known.contains(name)) {
+      if (named.isEmpty() && !known.contains(name)) {
         requireNoReader(name, item, watchers);
       }
       clients.addAll(named.isEmpty() ? List.of(name) : named);
@@ -99,8 +98,11 @@ public final class ProcessNames {
   }
 
   private List<String> named(String name, List<ClientProcess> candidates) {
- return candidates.stream()
-.filter(each -> each.client().equals(name) || each.instances().stream().anyMatch(own -> own.id().equals(name) && isVisible(own)))
+    return candidates.stream()
+        .filter(each ->
+            each.client().equals(name)
+                || each.instances().stream()
+                    .anyMatch(own -> own.id().equals(name) && isVisible(own)))
         .map(ClientProcess::client)
         .toList();
   }

@@ -1,7 +1,5 @@
 package dev.muster.service.config.rollout;
 
-import dev.muster.service.Workers;
-import java.util.SortedSet;
 import dev.muster.config.WriteResult;
 import dev.muster.config.change.RolloutWriter;
 import dev.muster.config.delivery.CanaryKeys;
@@ -27,6 +25,7 @@ import dev.muster.service.Payload;
 import dev.muster.service.RequestLimits;
 import dev.muster.service.Versioned;
 import dev.muster.service.Visibility;
+import dev.muster.service.Workers;
 import dev.muster.service.WriteOptions;
 import dev.muster.service.config.ItemKey;
 import dev.muster.service.config.ItemWritten;
@@ -59,9 +58,9 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
+import java.util.SortedSet;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ThreadLocalRandom;
-
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -107,8 +106,8 @@ public class RolloutService {
   public record RolloutDetail(
       String namespace,
       RolloutSummary rollout,
- List<String> targets,
- int received,
+      List<String> targets,
+      int received,
       int applied,
       int needsRestart,
       int failed,
@@ -210,11 +209,12 @@ public class RolloutService {
       Precondition precondition,
       WriteOptions options) {
     return writePlan(
-call, Action.ROLLOUT_PUT,
+        call,
+        Action.ROLLOUT_PUT,
         key,
         options,
- spec,
- (writer, resolved, watchers) -> {
+        spec,
+        (writer, resolved, watchers) -> {
           Publication publication = call.publication(options);
           RolloutPlan fallback = DefaultRollout.of(store.local(), key.namespace());
           if (fallback == null && !spec.hasTargets()) {
@@ -233,11 +233,12 @@ call, Action.ROLLOUT_PUT,
     }
     String message = call.publication().message();
     return writePlan(
-call, Action.ROLLOUT_CHANGE,
+        call,
+        Action.ROLLOUT_CHANGE,
         key,
         WriteOptions.NONE,
- spec,
- (writer, resolved, watchers) ->
+        spec,
+        (writer, resolved, watchers) ->
             writer.updatePlan(
                 key.namespace(),
                 key.name(),
@@ -248,13 +249,19 @@ call, Action.ROLLOUT_CHANGE,
   public Uni<Versioned<ItemWritten>> promote(
       Call call, ItemKey key, Precondition precondition, WriteOptions options) {
     return write(
- call, Action.ROLLOUT_PROMOTE, key, options,
- writer -> Uni.createFrom().completionStage(() -> writer.promote(
-                key.namespace(),
-                key.name(),
-                call.publication(options),
-                precondition,
-                CanaryProgress.trialCheck(new RegisteredInstances()))));
+        call,
+        Action.ROLLOUT_PROMOTE,
+        key,
+        options,
+        writer ->
+            Uni.createFrom()
+                .completionStage(() ->
+                    writer.promote(
+                        key.namespace(),
+                        key.name(),
+                        call.publication(options),
+                        precondition,
+                        CanaryProgress.trialCheck(new RegisteredInstances()))));
   }
 
   /** Returns all clients to the published content. */
@@ -280,7 +287,12 @@ call, Action.ROLLOUT_CHANGE,
   }
 
   private Uni<Versioned<ItemWritten>> writePlan(
-      Call call, Action action, ItemKey key, WriteOptions options, RolloutSpec spec, PlanWrite write) {
+      Call call,
+      Action action,
+      ItemKey key,
+      WriteOptions options,
+      RolloutSpec spec,
+      PlanWrite write) {
     Uni<List<String>> watchers =
         spec.count() == null && spec.clients() == null
             ? Uni.createFrom().item(List.of())
@@ -289,29 +301,43 @@ call, Action.ROLLOUT_CHANGE,
                     () -> listeners.listeners(key.path(), RequestLimits.PAGE_ITEMS_MAX))
                 .map(RolloutService::shuffledNames);
     return write(
-        call, action, key, options,
-        writer -> watchers.flatMap(names ->
-            resolve(call, key, spec, names)
-                .flatMap(resolved -> Uni.createFrom().completionStage(write.run(writer, resolved, names)))));
+        call,
+        action,
+        key,
+        options,
+        writer ->
+            watchers.flatMap(names ->
+                resolve(call, key, spec, names)
+                    .flatMap(resolved ->
+                        Uni.createFrom().completionStage(write.run(writer, resolved, names)))));
   }
 
-  private Uni<RolloutSpec> resolve(Call call, ItemKey key, RolloutSpec spec, List<String> watchers) {
+  private Uni<RolloutSpec> resolve(
+      Call call, ItemKey key, RolloutSpec spec, List<String> watchers) {
     SortedSet<String> names = spec.clients();
     return names == null
         ? Uni.createFrom().item(spec)
-        : Workers.offload(() ->
-            spec.withClients(
-                new ProcessNames(call, store.local(), key.namespace()).select(names, key.name(), watchers)));
+        : Uni.createFrom()
+            .completionStage(store::linearizable)
+            .flatMap(state ->
+                Workers.offload(() ->
+                    spec.withClients(
+                        new ProcessNames(call, state, key.namespace())
+                            .select(names, key.name(), watchers))));
   }
 
   private Uni<Versioned<ItemWritten>> write(
-      Call call, Action action, ItemKey key, WriteOptions options,
+      Call call,
+      Action action,
+      ItemKey key,
+      WriteOptions options,
       Function<RolloutWriter, Uni<WriteResult>> write) {
     var report = new WriteReport(call, options, store.local(), key.namespace(), warnings);
     return call.perform(action, key.address())
         .auditing(options)
         .run(() ->
-            write.apply(writer(call, key).withInitiator(report))
+            write
+                .apply(writer(call, key).withInitiator(report))
                 .map(result -> report.written(key, result, false)));
   }
 
@@ -344,7 +370,7 @@ call, Action.ROLLOUT_CHANGE,
     return new RolloutDetail(
         key.namespace(),
         RolloutSummary.of(call, state, key.namespace(), rollout),
- rollout.plan().audience().clients().stream().map(names::nameOf).toList(),
+        rollout.plan().audience().clients().stream().map(names::nameOf).toList(),
         (int) uses.stream().filter(use -> !use.isReported()).count(),
         (int) uses.stream().filter(Use::isApplied).count(),
         Collections.frequency(uses, Use.NEEDS_RESTART),

@@ -62,7 +62,11 @@ public record ApplicationTraffic(
   }
 
   public record ProcessTraffic(
-      String client, @Nullable String instance, long seconds, TrafficFigures figures, @Nullable List<SourceFailures> sources) {
+      String client,
+      @Nullable String instance,
+      long seconds,
+      TrafficFigures figures,
+      @Nullable List<SourceFailures> sources) {
     /** Sums up the last minute of a history, as far as the process had its latest configuration. */
     static ProcessTraffic of(String client, @Nullable String instance, List<Interval> history) {
       Interval last = history.get(history.size() - 1);
@@ -75,8 +79,8 @@ public record ApplicationTraffic(
       Totals totals = recent.stream().map(Totals::of).reduce(Totals::plus).orElseThrow();
       return new ProcessTraffic(
           client,
- instance,
- (millis + 999) / 1_000,
+          instance,
+          (millis + 999) / 1_000,
           TrafficFigures.of(totals, millis),
           recent.stream()
               .map(Interval::sources)
@@ -88,7 +92,8 @@ public record ApplicationTraffic(
   }
 
   /** Describes an application, and those of the clients that are not silent. */
-  public static ApplicationTraffic of(Traffic traffic, Traffic.Key key, List<String> clients, ProcessNames names) {
+  public static ApplicationTraffic of(
+      Traffic traffic, Traffic.Key key, List<String> clients, ProcessNames names) {
     List<ProcessTraffic> processes = new ArrayList<>();
     for (String client : clients) {
       List<Interval> history = traffic.of(key.namespace(), key.application(), client);

@@ -1,7 +1,7 @@
 package dev.muster.store.replicated.write;
 
-import dev.muster.error.MusterException;
 import dev.muster.error.ErrorCode;
+import dev.muster.error.MusterException;
 import dev.muster.store.core.Node;
 import org.jspecify.annotations.Nullable;
 

@@ -109,10 +109,7 @@ class ZonesResourceTest {
         .then()
         .body("lastServing", equalTo(true));
     given().get(SERVICES + "cart/instances/zz-cut1/drain").then().body("lastServing", nullValue());
-    given()
-        .put(SERVICES + "cart/instances/zz-cut2/drain")
-        .then()
-        .body("warnings", hasSize(1));
+    given().put(SERVICES + "cart/instances/zz-cut2/drain").then().body("warnings", hasSize(1));
     given()
         .delete("/api/v1/zones/zz-cut/protection?sinceMillis=0")
         .then()

@@ -1,10 +1,8 @@
 package dev.muster.protocol.rest.config.source;
 
-import dev.muster.protocol.rest.binding.ApiHeader;
-import dev.muster.protocol.rest.binding.Accepts;
 import static dev.muster.protocol.rest.binding.CurrentRequest.call;
-import static dev.muster.protocol.rest.binding.CurrentRequest.precondition;
 import static dev.muster.protocol.rest.binding.CurrentRequest.context;
+import static dev.muster.protocol.rest.binding.CurrentRequest.precondition;
 
 import dev.muster.gitsource.PushSignature;
 import dev.muster.gitsource.SourceDryRun.SourcePreview;
@@ -12,7 +10,9 @@ import dev.muster.gitsource.service.GitSource;
 import dev.muster.gitsource.service.SourceService;
 import dev.muster.gitsource.service.SourceService.SyncTriggered;
 import dev.muster.protocol.http.Bodies;
+import dev.muster.protocol.rest.binding.Accepts;
 import dev.muster.protocol.rest.binding.AllowParam;
+import dev.muster.protocol.rest.binding.ApiHeader;
 import dev.muster.protocol.rest.binding.Performs;
 import dev.muster.protocol.rest.binding.ReadParams;
 import dev.muster.protocol.rest.openapi.RawBody;
@@ -87,7 +87,7 @@ public class SourceResource {
   @DELETE
   @Operation(operationId = "deleteSource", summary = "Stop following Git and keep the items")
   @Performs(Action.SOURCE_DELETE)
-@Accepts(ApiHeader.IF_MATCH)
+  @Accepts(ApiHeader.IF_MATCH)
   public Uni<Versioned<Deleted>> delete(@RestPath String namespace) {
     return sources.delete(call(), namespace, precondition());
   }

@@ -1,7 +1,5 @@
 package dev.muster.protocol.rest.discovery.bridge;
 
-import dev.muster.protocol.rest.binding.ApiHeader;
-import dev.muster.protocol.rest.binding.Accepts;
 import static dev.muster.protocol.rest.binding.CurrentRequest.call;
 import static dev.muster.protocol.rest.binding.CurrentRequest.precondition;
 
@@ -13,6 +11,8 @@ import dev.muster.bridge.service.BridgeService.BridgeSyncStarted;
 import dev.muster.bridge.service.BridgeView;
 import dev.muster.bridge.service.BridgeView.BridgeList;
 import dev.muster.bridge.service.FailoverService;
+import dev.muster.protocol.rest.binding.Accepts;
+import dev.muster.protocol.rest.binding.ApiHeader;
 import dev.muster.protocol.rest.binding.Performs;
 import dev.muster.protocol.rest.binding.ReadParams;
 import dev.muster.protocol.rest.openapi.Statuses;
@@ -132,7 +132,7 @@ public class BridgesResource {
           "202 means that some copies remain. The bridge has the state `deleting` until they are"
               + " removed.")
   @Performs(Action.BRIDGE_DELETE)
-@Accepts(ApiHeader.IF_MATCH)
+  @Accepts(ApiHeader.IF_MATCH)
   @Statuses(202)
   public Uni<Versioned<Deleted>> delete(
       @BeanParam BridgePath path,
