@@ -1501,6 +1501,17 @@ components:
           items:
             type: string
           description: The changed items that the application is known to read
+        verdict:
+          type: string
+          enum:
+          - failing
+          - not-tried
+          - needs-restart
+          - applied
+          - healthy
+          - received
+          description: The strongest claim that its reports and instances support.
+            `healthy` and `received` mean that a client has not reported
         received:
           type: integer
           format: int32
@@ -1527,7 +1538,8 @@ components:
         healthyCanaries:
           type: integer
           format: int32
-          description: The number of those instances that run the canary and are healthy
+          description: "The number of those instances that have the canary, have not\
+            \ rejected it and are healthy"
         failedCanaries:
           type: integer
           format: int32
@@ -1556,6 +1568,7 @@ components:
       required:
       - name
       - items
+      - verdict
       - received
       - applied
       - needsRestart
@@ -1572,6 +1585,11 @@ components:
         client:
           type: string
           description: The client's name
+        instance:
+          type: string
+          description: "The ID of the instance that the client has registered, which\
+            \ is the name of its process; absent if it has none, several or a hidden\
+            \ one"
         item:
           type: string
           description: The item that the client could not apply
@@ -1944,6 +1962,11 @@ components:
         client:
           type: string
           description: "The client's name, as in its `Muster-Client` header"
+        instance:
+          type: string
+          description: "The ID of the instance that the client has registered, which\
+            \ is the name of its process; absent if it has none, several or a hidden\
+            \ one"
         revision:
           type: integer
           format: int64
@@ -2019,8 +2042,9 @@ components:
             or hidden from the caller
         instance:
           type: string
-          description: "The ID of the instance that the client has registered; absent\
-            \ if it has none, several or a hidden one"
+          description: "The ID of the instance that the client has registered, which\
+            \ is the name of its process; absent if it has none, several or a hidden\
+            \ one"
         address:
           type: string
           description: The client's network address
@@ -2061,6 +2085,12 @@ components:
           format: int32
           description: The number of subscriptions in which the client has an older
             revision
+        rejected:
+          type: array
+          items:
+            type: string
+          description: "The items, as `namespace/item`, whose published content or\
+            \ canary the client has rejected"
         some:
           type: array
           items:
@@ -2076,6 +2106,7 @@ components:
       - heardSecondsAgo
       - follows
       - behind
+      - rejected
       - some
     ClientSubscription:
       type: object
@@ -3014,6 +3045,10 @@ components:
           type: integer
           format: int64
           description: The revision that last modified the instance
+        lastServing:
+          type: boolean
+          description: "True if no other instance serves in this region, so that a\
+            \ drain would take the service down; absent otherwise"
         warnings:
           type: array
           items:
@@ -5151,8 +5186,9 @@ components:
             or hidden from the caller
         instance:
           type: string
-          description: "The ID of the instance that the client has registered; absent\
-            \ if it has none, several or a hidden one"
+          description: "The ID of the instance that the client has registered, which\
+            \ is the name of its process; absent if it has none, several or a hidden\
+            \ one"
         kind:
           type: string
           description: "How the client watches: `poll` or `stream`. A drain also lists\
@@ -5501,6 +5537,12 @@ components:
           minLength: 1
           description: "Why the host is in maintenance, which its instances show as\
             \ `maintenance`"
+        expectedWarnings:
+          type: array
+          items:
+            type: string
+          description: The warnings of a preview. The request fails with 412 if the
+            maintenance now has another one
       required:
       - reason
     MaintenanceChanged:
@@ -6853,6 +6895,11 @@ components:
           format: int32
           description: "Those whose credential is no longer valid, or lacks a grant\
             \ that they need"
+        unhealthy:
+          type: integer
+          format: int32
+          description: The number of processes whose instance is critical and not
+            drained
       required:
       - total
       - current
@@ -6863,6 +6910,7 @@ components:
       - rollingOut
       - rejecting
       - denied
+      - unhealthy
     ProcessItem:
       type: object
       properties:
@@ -6896,6 +6944,11 @@ components:
         client:
           type: string
           description: The process's client name
+        instance:
+          type: string
+          description: "The ID of the instance that the client has registered, which\
+            \ is the name of its process; absent if it has none, several or a hidden\
+            \ one"
         seconds:
           type: integer
           format: int64
@@ -8446,6 +8499,11 @@ components:
         rollout:
           $ref: "#/components/schemas/RolloutSummary"
           description: "The rollout, without its content"
+        targets:
+          type: array
+          items:
+            type: string
+          description: The names of the processes in the rollout's `clients`
         received:
           type: integer
           format: int32
@@ -8506,6 +8564,7 @@ components:
       required:
       - namespace
       - rollout
+      - targets
       - received
       - applied
       - needsRestart
@@ -10189,6 +10248,11 @@ components:
           type: string
           description: The name in the client's `Muster-Client` header; absent if
             it sends none
+        instance:
+          type: string
+          description: "The ID of the instance that the client has registered, which\
+            \ is the name of its process; absent if it has none, several or a hidden\
+            \ one"
         kind:
           type: string
           enum:
@@ -10618,11 +10682,16 @@ components:
           type: string
           description: "When the token was last used (RFC 3339), accurate to an hour;\
             \ absent if no use is recorded"
+        revision:
+          type: integer
+          format: int64
+          description: "The revision that last changed the token, for `If-Match`"
       required:
       - name
       - roles
       - created
       - createdBy
+      - revision
     TokenPage:
       type: object
       properties:
@@ -11406,7 +11475,8 @@ components:
         serving:
           type: integer
           format: int32
-          description: The number of instances that receive traffic
+          description: "The number of instances whose traffic is `serving`, which\
+            \ excludes the kept ones"
         kept:
           type: integer
           format: int32
@@ -12473,6 +12543,7 @@ paths:
         required: true
         schema:
           type: string
+      - $ref: "#/components/parameters/IF_MATCH"
       responses:
         "200":
           description: OK
@@ -12495,6 +12566,8 @@ paths:
           $ref: "#/components/responses/Status404"
         "409":
           $ref: "#/components/responses/Status409"
+        "412":
+          $ref: "#/components/responses/Status412"
         "429":
           $ref: "#/components/responses/Status429"
         "500":
@@ -14215,6 +14288,18 @@ paths:
         in: query
         schema:
           type: boolean
+      - description: Requires that it has this many items
+        name: items
+        in: query
+        schema:
+          type: integer
+          format: int32
+      - description: Requires that it has this many services
+        name: services
+        in: query
+        schema:
+          type: integer
+          format: int32
       - $ref: "#/components/parameters/IF_MATCH"
       responses:
         "200":
@@ -14560,6 +14645,7 @@ paths:
         required: true
         schema:
           type: string
+      - $ref: "#/components/parameters/IF_MATCH"
       - $ref: "#/components/parameters/FENCE"
       responses:
         "200":
@@ -14848,6 +14934,7 @@ paths:
         in: query
         schema:
           type: boolean
+      - $ref: "#/components/parameters/IF_MATCH"
       responses:
         "200":
           description: OK
@@ -14881,6 +14968,8 @@ paths:
           $ref: "#/components/responses/Status404"
         "409":
           $ref: "#/components/responses/Status409"
+        "412":
+          $ref: "#/components/responses/Status412"
         "429":
           $ref: "#/components/responses/Status429"
         "500":
@@ -18237,7 +18326,8 @@ paths:
         in: query
         schema:
           type: string
-      - description: Requires that the claim is held with this fencing token or term
+      - description: Requires that the claim is held with this fencing token or term.
+          0 requires that it is only queued
         name: token
         in: query
         schema:
@@ -19806,7 +19896,8 @@ paths:
         in: query
         schema:
           type: string
-      - description: Requires that the claim is held with this fencing token or term
+      - description: Requires that the claim is held with this fencing token or term.
+          0 requires that it is only queued
         name: token
         in: query
         schema:
@@ -24109,7 +24200,8 @@ paths:
         in: query
         schema:
           type: string
-      - description: Requires that the claim is held with this fencing token or term
+      - description: Requires that the claim is held with this fencing token or term.
+          0 requires that it is only queued
         name: token
         in: query
         schema:
@@ -25421,6 +25513,12 @@ paths:
         required: true
         schema:
           type: string
+      - description: Requires that the protection has this `sinceMillis`
+        name: sinceMillis
+        in: query
+        schema:
+          type: integer
+          format: int64
       responses:
         "200":
           description: OK
@@ -25966,6 +26064,7 @@ paths:
         required: true
         schema:
           type: string
+      - $ref: "#/components/parameters/IF_MATCH"
       responses:
         "200":
           description: OK
@@ -25988,6 +26087,8 @@ paths:
           $ref: "#/components/responses/Status404"
         "409":
           $ref: "#/components/responses/Status409"
+        "412":
+          $ref: "#/components/responses/Status412"
         "429":
           $ref: "#/components/responses/Status429"
         "500":
@@ -27825,6 +27926,12 @@ paths:
         in: query
         schema:
           type: boolean
+      - description: Requires that the node's `subtreeRevision` is at most this
+        name: unchangedSince
+        in: query
+        schema:
+          type: integer
+          format: int64
       - $ref: "#/components/parameters/IF_MATCH"
       - $ref: "#/components/parameters/FENCE"
       responses:
@@ -28005,6 +28112,12 @@ paths:
         required: true
         schema:
           type: string
+      - description: Requires that the protection has this `sinceMillis`
+        name: sinceMillis
+        in: query
+        schema:
+          type: integer
+          format: int64
       responses:
         "200":
           description: OK

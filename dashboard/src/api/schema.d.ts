@@ -3671,7 +3671,7 @@ export interface components {
             failedCanaries: number;
             /**
              * Format: int32
-             * @description The number of those instances that run the canary and are healthy
+             * @description The number of those instances that have the canary, have not rejected it and are healthy
              */
             healthyCanaries: number;
             /**
@@ -3707,10 +3707,17 @@ export interface components {
              * @description The number of its canaries that use all of the change
              */
             using: number;
+            /**
+             * @description The strongest claim that its reports and instances support. `healthy` and `received` mean that a client has not reported
+             * @enum {string}
+             */
+            verdict: "failing" | "not-tried" | "needs-restart" | "applied" | "healthy" | "received";
         };
         CanaryFailure: {
             /** @description The client's name */
             client: string;
+            /** @description The ID of the instance that the client has registered, which is the name of its process; absent if it has none, several or a hidden one */
+            instance?: string;
             /** @description The item that the client could not apply */
             item: string;
             /** @description The client's error message */
@@ -3917,6 +3924,8 @@ export interface components {
             earlier: components["schemas"]["DeliveryStatus"][];
             /** @description Why the client could not apply the revision; absent unless it failed */
             failure?: string;
+            /** @description The ID of the instance that the client has registered, which is the name of its process; absent if it has none, several or a hidden one */
+            instance?: string;
             /** @description The keys for which the client has a higher source, such as its environment. They are limited like `restartKeys` */
             overriddenKeys: string[];
             /** @description When the client last received the revision (RFC 3339) */
@@ -3959,7 +3968,7 @@ export interface components {
              * @description The seconds since a request of the client last arrived or ended
              */
             heardSecondsAgo: number;
-            /** @description The ID of the instance that the client has registered; absent if it has none, several or a hidden one */
+            /** @description The ID of the instance that the client has registered, which is the name of its process; absent if it has none, several or a hidden one */
             instance?: string;
             /** @description How the client watches: `poll`, `stream`, or `read` if its requests do not wait for changes */
             kind: string;
@@ -3969,6 +3978,8 @@ export interface components {
             node: string;
             /** @description `rest`, `spring`, `eureka`, `consul`, `nacos`, `apollo` or `zookeeper` */
             protocol: string;
+            /** @description The items, as `namespace/item`, whose published content or canary the client has rejected */
+            rejected: string[];
             /** @description A sample of the client's subscriptions */
             some: components["schemas"]["ClientSubscription"][];
         };
@@ -4532,6 +4543,8 @@ export interface components {
             drainingSinceMillis?: number;
             /** @description The instance's id, which is unique within its service */
             id: string;
+            /** @description True if no other instance serves in this region, so that a drain would take the service down; absent otherwise */
+            lastServing?: boolean;
             /**
              * Format: int64
              * @description The number of requests that are not tracked because a node's subscriber registry was full
@@ -5746,7 +5759,7 @@ export interface components {
              * @description The seconds since a request of the client last arrived or ended
              */
             heardSecondsAgo: number;
-            /** @description The ID of the instance that the client has registered; absent if it has none, several or a hidden one */
+            /** @description The ID of the instance that the client has registered, which is the name of its process; absent if it has none, several or a hidden one */
             instance?: string;
             /** @description How the client watches: `poll` or `stream`. A drain also lists clients that only `read`, with their protocol as the `query` */
             kind: string;
@@ -5947,6 +5960,8 @@ export interface components {
             waitsFor: string[];
         };
         Maintenance: {
+            /** @description The warnings of a preview. The request fails with 412 if the maintenance now has another one */
+            expectedWarnings?: string[];
             /** @description Why the host is in maintenance, which its instances show as `maintenance` */
             reason: string;
         };
@@ -6844,6 +6859,11 @@ export interface components {
             total: number;
             /**
              * Format: int32
+             * @description The number of processes whose instance is critical and not drained
+             */
+            unhealthy: number;
+            /**
+             * Format: int32
              * @description Those about which evidence is missing
              */
             unknown: number;
@@ -6871,6 +6891,8 @@ export interface components {
             client: string;
             /** @description The process's latest requests */
             figures: components["schemas"]["TrafficFigures"];
+            /** @description The ID of the instance that the client has registered, which is the name of its process; absent if it has none, several or a hidden one */
+            instance?: string;
             /**
              * Format: int64
              * @description The time that the figures cover. It is about a minute, or less after a change or a start
@@ -7788,6 +7810,8 @@ export interface components {
             revision: number;
             /** @description The rollout, without its content */
             rollout: components["schemas"]["RolloutSummary"];
+            /** @description The names of the processes in the rollout's `clients` */
+            targets: string[];
             /** @description Up to 100 changed keys that a canary has not read so far. Keys of secret items are left out */
             unreadKeys: components["schemas"]["UnreadKey"][];
             /** @description Why the tested client is targeted or not; absent if no client was tested */
@@ -8777,6 +8801,8 @@ export interface components {
              * @description The seconds since a request of the client last arrived or ended
              */
             heardSecondsAgo: number;
+            /** @description The ID of the instance that the client has registered, which is the name of its process; absent if it has none, several or a hidden one */
+            instance?: string;
             /**
              * @description How the client watches: `poll` or `stream`. A drain also lists clients that only `read`, with their protocol as the `query`
              * @enum {string}
@@ -9015,6 +9041,11 @@ export interface components {
             lastUsed?: string;
             /** @description The token's name, to which its writes are attributed */
             name: string;
+            /**
+             * Format: int64
+             * @description The revision that last changed the token, for `If-Match`
+             */
+            revision: number;
             /** @description The names of the token's roles */
             roles: string[];
         };
@@ -9490,7 +9521,7 @@ export interface components {
             protected?: components["schemas"]["Protection"];
             /**
              * Format: int32
-             * @description The number of instances that receive traffic
+             * @description The number of instances whose traffic is `serving`, which excludes the kept ones
              */
             serving: number;
             /** @description The zone's name */
@@ -10190,7 +10221,10 @@ export interface operations {
     deleteToken: {
         parameters: {
             query?: never;
-            header?: never;
+            header?: {
+                /** @description `"17"` requires revision 17; `*` requires that the resource exists */
+                "If-Match"?: components["parameters"]["IF_MATCH"];
+            };
             path: {
                 token: string;
             };
@@ -10214,6 +10248,7 @@ export interface operations {
             403: components["responses"]["Status403"];
             404: components["responses"]["Status404"];
             409: components["responses"]["Status409"];
+            412: components["responses"]["Status412"];
             429: components["responses"]["Status429"];
             500: components["responses"]["Status500"];
             503: components["responses"]["Status503"];
@@ -11464,6 +11499,10 @@ export interface operations {
             query?: {
                 /** @description Also deletes its contents. Otherwise it must be empty */
                 force?: boolean;
+                /** @description Requires that it has this many items */
+                items?: number;
+                /** @description Requires that it has this many services */
+                services?: number;
             };
             header?: {
                 /** @description `"17"` requires revision 17; `*` requires that the resource exists */
@@ -11765,6 +11804,8 @@ export interface operations {
         parameters: {
             query?: never;
             header?: {
+                /** @description `"17"` requires revision 17; `*` requires that the resource exists */
+                "If-Match"?: components["parameters"]["IF_MATCH"];
                 /** @description Comma-separated fencing tokens, for example `orders=4711`. The write succeeds only while each lock is held with its token */
                 "Muster-Fence"?: components["parameters"]["FENCE"];
             };
@@ -11932,7 +11973,10 @@ export interface operations {
                 /** @description Leaves the copies in the other registry, which may be gone */
                 force?: boolean;
             };
-            header?: never;
+            header?: {
+                /** @description `"17"` requires revision 17; `*` requires that the resource exists */
+                "If-Match"?: components["parameters"]["IF_MATCH"];
+            };
             path: {
                 bridge: string;
                 namespace: string;
@@ -11968,6 +12012,7 @@ export interface operations {
             403: components["responses"]["Status403"];
             404: components["responses"]["Status404"];
             409: components["responses"]["Status409"];
+            412: components["responses"]["Status412"];
             429: components["responses"]["Status429"];
             500: components["responses"]["Status500"];
             503: components["responses"]["Status503"];
@@ -14173,7 +14218,7 @@ export interface operations {
                 force?: boolean;
                 /** @description The reason for the change, recorded in the history */
                 message?: string;
-                /** @description Requires that the claim is held with this fencing token or term */
+                /** @description Requires that the claim is held with this fencing token or term. 0 requires that it is only queued */
                 token?: number;
             };
             header?: {
@@ -15337,7 +15382,7 @@ export interface operations {
                 force?: boolean;
                 /** @description The reason for the change, recorded in the history */
                 message?: string;
-                /** @description Requires that the claim is held with this fencing token or term */
+                /** @description Requires that the claim is held with this fencing token or term. 0 requires that it is only queued */
                 token?: number;
             };
             header?: {
@@ -17856,7 +17901,7 @@ export interface operations {
                 force?: boolean;
                 /** @description The reason for the change, recorded in the history */
                 message?: string;
-                /** @description Requires that the claim is held with this fencing token or term */
+                /** @description Requires that the claim is held with this fencing token or term. 0 requires that it is only queued */
                 token?: number;
             };
             header?: {
@@ -18689,7 +18734,10 @@ export interface operations {
     };
     endProtection: {
         parameters: {
-            query?: never;
+            query?: {
+                /** @description Requires that the protection has this `sinceMillis` */
+                sinceMillis?: number;
+            };
             header?: never;
             path: {
                 namespace: string;
@@ -19082,7 +19130,10 @@ export interface operations {
     deleteSource: {
         parameters: {
             query?: never;
-            header?: never;
+            header?: {
+                /** @description `"17"` requires revision 17; `*` requires that the resource exists */
+                "If-Match"?: components["parameters"]["IF_MATCH"];
+            };
             path: {
                 namespace: string;
             };
@@ -19106,6 +19157,7 @@ export interface operations {
             403: components["responses"]["Status403"];
             404: components["responses"]["Status404"];
             409: components["responses"]["Status409"];
+            412: components["responses"]["Status412"];
             429: components["responses"]["Status429"];
             500: components["responses"]["Status500"];
             503: components["responses"]["Status503"];
@@ -20416,6 +20468,8 @@ export interface operations {
             query?: {
                 /** @description Also deletes the descendants */
                 recursive?: boolean;
+                /** @description Requires that the node's `subtreeRevision` is at most this */
+                unchangedSince?: number;
             };
             header?: {
                 /** @description `"17"` requires revision 17; `*` requires that the resource exists */
@@ -20544,7 +20598,10 @@ export interface operations {
     };
     endProtectionOfZone: {
         parameters: {
-            query?: never;
+            query?: {
+                /** @description Requires that the protection has this `sinceMillis` */
+                sinceMillis?: number;
+            };
             header?: never;
             path: {
                 zone: string;

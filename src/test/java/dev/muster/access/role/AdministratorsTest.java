@@ -139,7 +139,9 @@ class AdministratorsTest {
 
   @Test
   void aNodeWithoutAuthenticationRevokesTheLastToken() {
-    new Tokens(store, writer, () -> now, Administrators.EVERY_CALLER).delete("first", new Precondition.None(), EVENT).join();
+    new Tokens(store, writer, () -> now, Administrators.EVERY_CALLER)
+        .delete("first", new Precondition.None(), EVENT)
+        .join();
     assertEquals(Set.of(), Tokens.nodes(store.local()).keySet());
   }
 

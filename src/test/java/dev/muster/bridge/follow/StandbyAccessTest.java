@@ -1,6 +1,5 @@
 package dev.muster.bridge.follow;
 
-import dev.muster.store.replicated.write.Precondition;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
@@ -21,6 +20,7 @@ import dev.muster.store.core.Change;
 import dev.muster.store.namespace.NamespaceNodes;
 import dev.muster.store.namespace.StandbyNodes;
 import dev.muster.store.replicated.write.OptimisticWriter;
+import dev.muster.store.replicated.write.Precondition;
 import dev.muster.store.replicated.write.WriteQueues;
 import java.util.List;
 import java.util.Map;
