@@ -307,7 +307,11 @@ class ApiDocumentTest {
                     "putCounter",
                     "deleteCounter",
                     "writeNode",
-                    "deleteNode"));
+                    "deleteNode",
+                    "deleteToken",
+                    "deleteSource",
+                    "deleteBridge",
+                    "liftBarrier"));
     for (Map<String, ?> operation : operations("get", "head", "put", "post", "patch", "delete")) {
       String id = (String) operation.get("operationId");
       Set<String> refs = refs(operation);

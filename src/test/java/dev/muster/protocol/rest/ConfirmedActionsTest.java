@@ -83,8 +83,8 @@ class ConfirmedActionsTest {
   @Test
   void aSubtreeThatHasGrownStays() {
     String node = Http.API + "/tree/" + namespace;
-    int seen = given().body("a").put(node).path("modifiedRevision");
-    int latest = given().body("b").put(node + "/child").path("modifiedRevision");
+    String seen = given().body("a").put(node).header("Muster-Revision");
+    String latest = given().body("b").put(node + "/child").header("Muster-Revision");
 
     given().delete(node + "?recursive=true&unchangedSince=" + seen).then().statusCode(412);
     given().delete(node + "?recursive=true&unchangedSince=" + latest).then().statusCode(200);
