@@ -448,9 +448,12 @@ test("pods are told apart, and one is drained on a phone", async () => {
   await link.click();
   const drain = page.getByRole("button", { name: "Drain", exact: true });
   const failure = page.locator(".muster-notices .pf-m-danger");
-  await page.route("**/drain*", (route) => route.abort(), { times: 1 });
+  await page.route("**/drain*", (route) =>
+    route.request().method() === "PUT" ? route.abort() : route.fallback(),
+  );
   await drain.click();
   await failure.waitFor();
+  await page.unroute("**/drain*");
   await drain.click();
   await page.getByText(`Draining ${pod(1)}`).waitFor();
   expect(await failure.count()).toBe(0);
