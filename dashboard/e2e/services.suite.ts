@@ -119,7 +119,7 @@ test("a zone without heartbeats is protected until an operator ends the protecti
   const browser = await env.openWindow();
   const { page } = browser;
   await browser.go("/ns/shop/services?tab=zones");
-  await page.getByRole("row", { name: /us-1 5 .*protected/ }).waitFor();
+  await page.getByRole("row", { name: /us-1 5 0 .*5 kept.*protected/ }).waitFor();
   await browser.checkAccessibility("services-zones");
   await page.getByRole("button", { name: "End protection of us-1" }).click();
   await page.getByLabel("Type us-1 to confirm").fill("us-1");
@@ -339,6 +339,21 @@ test("draining the last serving instance needs a confirmation, and is never call
   browser.expectNoErrors();
 });
 
+test("a long name does not hide that its service is down, on a phone", async () => {
+  const service = "a-service-whose-name-is-far-wider-than-the-screen-of-a-phone";
+  await register("shop", [instance(service, 1, { weight: 0 })]);
+  const browser = await env.openWindow();
+  const { page } = browser;
+  await page.setViewportSize({ width: 375, height: 700 });
+  await browser.go("/ns/shop/services?search=wider&failing=true");
+  const cell = page.getByRole("cell", { name: service });
+  const label = await cell.getByText("down", { exact: true }).boundingBox();
+  const room = await cell.boundingBox();
+  expect(label && room && label.x + label.width <= room.x + room.width).toBe(true);
+  await env.muster.call("DELETE", `namespaces/shop/services/${service}/instances/${service}-1`);
+  browser.expectNoErrors();
+});
+
 test("an external database is registered, and its check is added, changed and removed", async () => {
   const path = "namespaces/shop/services/orders-db/instances/primary";
   const browser = await env.openWindow();
@@ -433,9 +448,12 @@ test("pods are told apart, and one is drained on a phone", async () => {
   await link.click();
   const drain = page.getByRole("button", { name: "Drain", exact: true });
   const failure = page.locator(".muster-notices .pf-m-danger");
-  await page.route("**/drain*", (route) => route.abort(), { times: 1 });
+  await page.route("**/drain*", (route) =>
+    route.request().method() === "PUT" ? route.abort() : route.fallback(),
+  );
   await drain.click();
   await failure.waitFor();
+  await page.unroute("**/drain*");
   await drain.click();
   await page.getByText(`Draining ${pod(1)}`).waitFor();
   expect(await failure.count()).toBe(0);

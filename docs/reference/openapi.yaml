@@ -1501,6 +1501,17 @@ components:
           items:
             type: string
           description: The changed items that the application is known to read
+        verdict:
+          type: string
+          enum:
+          - failing
+          - not-tried
+          - needs-restart
+          - applied
+          - healthy
+          - received
+          description: The strongest claim that its reports and instances support.
+            `healthy` and `received` mean that a client has not reported
         received:
           type: integer
           format: int32
@@ -1527,7 +1538,8 @@ components:
         healthyCanaries:
           type: integer
           format: int32
-          description: The number of those instances that run the canary and are healthy
+          description: "The number of those instances that have the canary, have not\
+            \ rejected it and are healthy"
         failedCanaries:
           type: integer
           format: int32
@@ -1556,6 +1568,7 @@ components:
       required:
       - name
       - items
+      - verdict
       - received
       - applied
       - needsRestart
@@ -1572,6 +1585,11 @@ components:
         client:
           type: string
           description: The client's name
+        instance:
+          type: string
+          description: "The ID of the instance that the client has registered, which\
+            \ is the name of its process; absent if it has none, several or a hidden\
+            \ one"
         item:
           type: string
           description: The item that the client could not apply
@@ -1944,6 +1962,11 @@ components:
         client:
           type: string
           description: "The client's name, as in its `Muster-Client` header"
+        instance:
+          type: string
+          description: "The ID of the instance that the client has registered, which\
+            \ is the name of its process; absent if it has none, several or a hidden\
+            \ one"
         revision:
           type: integer
           format: int64
@@ -2019,8 +2042,9 @@ components:
             or hidden from the caller
         instance:
           type: string
-          description: "The ID of the instance that the client has registered; absent\
-            \ if it has none, several or a hidden one"
+          description: "The ID of the instance that the client has registered, which\
+            \ is the name of its process; absent if it has none, several or a hidden\
+            \ one"
         address:
           type: string
           description: The client's network address
@@ -2061,6 +2085,12 @@ components:
           format: int32
           description: The number of subscriptions in which the client has an older
             revision
+        rejected:
+          type: array
+          items:
+            type: string
+          description: "The items, as `namespace/item`, whose published content or\
+            \ canary the client has rejected"
         some:
           type: array
           items:
@@ -2076,6 +2106,7 @@ components:
       - heardSecondsAgo
       - follows
       - behind
+      - rejected
       - some
     ClientSubscription:
       type: object
@@ -3014,6 +3045,10 @@ components:
           type: integer
           format: int64
           description: The revision that last modified the instance
+        lastServing:
+          type: boolean
+          description: "True if no other instance serves in this region, so that a\
+            \ drain would take the service down; absent otherwise"
         warnings:
           type: array
           items:
@@ -5159,8 +5194,9 @@ components:
             or hidden from the caller
         instance:
           type: string
-          description: "The ID of the instance that the client has registered; absent\
-            \ if it has none, several or a hidden one"
+          description: "The ID of the instance that the client has registered, which\
+            \ is the name of its process; absent if it has none, several or a hidden\
+            \ one"
         kind:
           type: string
           description: "How the client watches: `poll` or `stream`. A drain also lists\
@@ -5509,6 +5545,12 @@ components:
           minLength: 1
           description: "Why the host is in maintenance, which its instances show as\
             \ `maintenance`"
+        expectedWarnings:
+          type: array
+          items:
+            type: string
+          description: The warnings of a preview. The request fails with 412 if the
+            maintenance now has another one
       required:
       - reason
     MaintenanceChanged:
@@ -6861,6 +6903,11 @@ components:
           format: int32
           description: "Those whose credential is no longer valid, or lacks a grant\
             \ that they need"
+        unhealthy:
+          type: integer
+          format: int32
+          description: The number of processes whose instance is critical and not
+            drained
       required:
       - total
       - current
@@ -6871,6 +6918,7 @@ components:
       - rollingOut
       - rejecting
       - denied
+      - unhealthy
     ProcessItem:
       type: object
       properties:
@@ -6904,6 +6952,11 @@ components:
         client:
           type: string
           description: The process's client name
+        instance:
+          type: string
+          description: "The ID of the instance that the client has registered, which\
+            \ is the name of its process; absent if it has none, several or a hidden\
+            \ one"
         seconds:
           type: integer
           format: int64
@@ -8454,6 +8507,11 @@ components:
         rollout:
           $ref: "#/components/schemas/RolloutSummary"
           description: "The rollout, without its content"
+        targets:
+          type: array
+          items:
+            type: string
+          description: The names of the processes in the rollout's `clients`
         received:
           type: integer
           format: int32
@@ -8514,6 +8572,7 @@ components:
       required:
       - namespace
       - rollout
+      - targets
       - received
       - applied
       - needsRestart
@@ -10197,6 +10256,11 @@ components:
           type: string
           description: The name in the client's `Muster-Client` header; absent if
             it sends none
+        instance:
+          type: string
+          description: "The ID of the instance that the client has registered, which\
+            \ is the name of its process; absent if it has none, several or a hidden\
+            \ one"
         kind:
           type: string
           enum:
@@ -10626,11 +10690,16 @@ components:
           type: string
           description: "When the token was last used (RFC 3339), accurate to an hour;\
             \ absent if no use is recorded"
+        revision:
+          type: integer
+          format: int64
+          description: "The revision that last changed the token, for `If-Match`"
       required:
       - name
       - roles
       - created
       - createdBy
+      - revision
     TokenPage:
       type: object
       properties:
@@ -11414,7 +11483,8 @@ components:
         serving:
           type: integer
           format: int32
-          description: The number of instances that receive traffic
+          description: "The number of instances whose traffic is `serving`, which\
+            \ excludes the kept ones"
         kept:
           type: integer
           format: int32
@@ -12481,6 +12551,7 @@ paths:
         required: true
         schema:
           type: string
+      - $ref: "#/components/parameters/IF_MATCH"
       responses:
         "200":
           description: OK
@@ -12503,6 +12574,8 @@ paths:
           $ref: "#/components/responses/Status404"
         "409":
           $ref: "#/components/responses/Status409"
+        "412":
+          $ref: "#/components/responses/Status412"
         "429":
           $ref: "#/components/responses/Status429"
         "500":
@@ -14223,6 +14296,18 @@ paths:
         in: query
         schema:
           type: boolean
+      - description: Requires that it has this many items
+        name: items
+        in: query
+        schema:
+          type: integer
+          format: int32
+      - description: Requires that it has this many services
+        name: services
+        in: query
+        schema:
+          type: integer
+          format: int32
       - $ref: "#/components/parameters/IF_MATCH"
       responses:
         "200":
@@ -14568,6 +14653,7 @@ paths:
         required: true
         schema:
           type: string
+      - $ref: "#/components/parameters/IF_MATCH"
       - $ref: "#/components/parameters/FENCE"
       responses:
         "200":
@@ -14856,6 +14942,7 @@ paths:
         in: query
         schema:
           type: boolean
+      - $ref: "#/components/parameters/IF_MATCH"
       responses:
         "200":
           description: OK
@@ -14889,6 +14976,8 @@ paths:
           $ref: "#/components/responses/Status404"
         "409":
           $ref: "#/components/responses/Status409"
+        "412":
+          $ref: "#/components/responses/Status412"
         "429":
           $ref: "#/components/responses/Status429"
         "500":
@@ -18245,7 +18334,8 @@ paths:
         in: query
         schema:
           type: string
-      - description: Requires that the claim is held with this fencing token or term
+      - description: Requires that the claim is held with this fencing token or term.
+          0 requires that it is only queued
         name: token
         in: query
         schema:
@@ -19814,7 +19904,8 @@ paths:
         in: query
         schema:
           type: string
-      - description: Requires that the claim is held with this fencing token or term
+      - description: Requires that the claim is held with this fencing token or term.
+          0 requires that it is only queued
         name: token
         in: query
         schema:
@@ -24166,7 +24257,8 @@ paths:
         in: query
         schema:
           type: string
-      - description: Requires that the claim is held with this fencing token or term
+      - description: Requires that the claim is held with this fencing token or term.
+          0 requires that it is only queued
         name: token
         in: query
         schema:
@@ -25478,6 +25570,12 @@ paths:
         required: true
         schema:
           type: string
+      - description: Requires that the protection has this `sinceMillis`
+        name: sinceMillis
+        in: query
+        schema:
+          type: integer
+          format: int64
       responses:
         "200":
           description: OK
@@ -26023,6 +26121,7 @@ paths:
         required: true
         schema:
           type: string
+      - $ref: "#/components/parameters/IF_MATCH"
       responses:
         "200":
           description: OK
@@ -26045,6 +26144,8 @@ paths:
           $ref: "#/components/responses/Status404"
         "409":
           $ref: "#/components/responses/Status409"
+        "412":
+          $ref: "#/components/responses/Status412"
         "429":
           $ref: "#/components/responses/Status429"
         "500":
@@ -27882,6 +27983,12 @@ paths:
         in: query
         schema:
           type: boolean
+      - description: Requires that the node's `subtreeRevision` is at most this
+        name: unchangedSince
+        in: query
+        schema:
+          type: integer
+          format: int64
       - $ref: "#/components/parameters/IF_MATCH"
       - $ref: "#/components/parameters/FENCE"
       responses:
@@ -28062,6 +28169,12 @@ paths:
         required: true
         schema:
           type: string
+      - description: Requires that the protection has this `sinceMillis`
+        name: sinceMillis
+        in: query
+        schema:
+          type: integer
+          format: int64
       responses:
         "200":
           description: OK

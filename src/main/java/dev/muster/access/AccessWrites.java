@@ -2,8 +2,6 @@ package dev.muster.access;
 
 import dev.muster.audit.AuditEvents;
 import dev.muster.audit.AuditedOperation;
-import dev.muster.error.ErrorCode;
-import dev.muster.error.MusterException;
 import dev.muster.store.core.Change;
 import dev.muster.store.core.Command;
 import dev.muster.store.core.Guard;
@@ -25,12 +23,7 @@ public final class AccessWrites {
    */
   public static Guard guard(
       Precondition precondition, String subject, Path path, @Nullable Node existing) {
-    Precondition.Violation violation = precondition.violation(subject, existing);
-    if (violation != null) {
-      ErrorCode code =
-          violation.alreadyExists() ? ErrorCode.ALREADY_EXISTS : ErrorCode.REVISION_CONFLICT;
-      throw new MusterException(code, violation.detail()).withActual(violation.actual());
-    }
+    precondition.require(subject, existing);
     return Guard.asRead(path, existing);
   }
 

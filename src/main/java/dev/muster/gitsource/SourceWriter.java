@@ -24,6 +24,7 @@ import dev.muster.store.namespace.StandbyNodes;
 import dev.muster.store.replicated.RejectedException;
 import dev.muster.store.replicated.ReplicatedStore;
 import dev.muster.store.replicated.write.OptimisticWriter;
+import dev.muster.store.replicated.write.Precondition;
 import dev.muster.store.replicated.write.WriteDecision;
 import dev.muster.store.replicated.write.WriteQueues;
 import io.smallrye.mutiny.infrastructure.Infrastructure;
@@ -253,10 +254,11 @@ public class SourceWriter {
   }
 
   /** Deletes a source and returns the revision. Its items and change requests stay. */
-  public CompletableFuture<Long> delete(String namespace) {
+  public CompletableFuture<Long> delete(String namespace, Precondition precondition) {
     return update(
         namespace,
         (state, source) -> {
+          precondition.require("the Git source", source.node());
           SharedLabel.requireNone(state, namespace);
           return List.of(new Change.DeleteSubtree(source.path()));
         });

@@ -16,6 +16,7 @@ import dev.muster.error.MusterException;
 import dev.muster.gitsource.SourceProgress.Phase;
 import dev.muster.gitsource.git.TestRepository;
 import dev.muster.store.namespace.NamespaceNodes;
+import dev.muster.store.replicated.write.Precondition;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -42,7 +43,7 @@ class LabelNamespacesTest extends LabelFixture {
     assertEquals("on: next", cart("release/2"));
     assertFalse(NamespaceNodes.exists(store.local(), SharedLabel.namespace(NS, "release-2")));
 
-    sources.delete(NS).join();
+    sources.delete(NS, new Precondition.None()).join();
     tick();
     assertEquals(Set.of(NS), store.local().tree().find(NamespaceNodes.ALL).children().keySet());
   }

@@ -26,6 +26,7 @@ import dev.muster.gitsource.git.TestRepository;
 import dev.muster.store.core.Bytes;
 import dev.muster.store.core.Limits;
 import dev.muster.store.hash.Sha256;
+import dev.muster.store.replicated.write.Precondition;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -229,7 +230,7 @@ class SourceSyncTest extends SourceFixture {
   @Test
   void deletionKeepsTheItemsAndStopsSyncing() {
     follow("a.txt", "1");
-    sources.delete(NS).join();
+    sources.delete(NS, new Precondition.None()).join();
     push("a.txt", "2");
     assertEquals("1", content("a.txt"));
   }

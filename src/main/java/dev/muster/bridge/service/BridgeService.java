@@ -34,6 +34,7 @@ import dev.muster.service.watch.ReadOptions;
 import dev.muster.store.core.State;
 import dev.muster.store.namespace.NamespaceNodes;
 import dev.muster.store.replicated.ReplicatedStore;
+import dev.muster.store.replicated.write.Precondition;
 import io.smallrye.mutiny.Uni;
 import jakarta.inject.Singleton;
 import java.time.Duration;
@@ -197,11 +198,12 @@ public class BridgeService implements NamespaceBridges {
    *
    * @param force whether to leave the copies in the other registry
    */
-  public Uni<Versioned<Deleted>> delete(Call call, BridgeKey key, boolean force) {
+  public Uni<Versioned<Deleted>> delete(
+      Call call, BridgeKey key, boolean force, Precondition precondition) {
     audit(call, Action.BRIDGE_DELETE, key, Map.of("force", Boolean.toString(force)));
     return administer(call, Action.BRIDGE_DELETE, key)
         .runBlocking(() -> {
-          Deletion deletion = await(writer.delete(key, force));
+          Deletion deletion = await(writer.delete(key, force, precondition));
           StateWait.until(store, key.path(), WAIT, state -> isSettled(state, key));
           return result(store.local(), key, deletion);
         });

@@ -6,6 +6,7 @@ import dev.muster.cli.api.ApiRequest;
 import dev.muster.cli.api.CliException;
 import dev.muster.cli.api.ConnectionOptions;
 import dev.muster.cli.api.ExitCodes;
+import dev.muster.cli.output.ProcessText;
 import dev.muster.cli.output.Terminal;
 import java.io.IOException;
 import java.time.Duration;
@@ -68,13 +69,8 @@ public final class DrainCommand implements Callable<Integer> {
                 .formatted(
                     instance,
                     status.path("silentNodes"),
-                    Terminal.table(
-                        status.path("unconfirmed"),
-                        "client",
-                        "address",
-                        "userAgent",
-                        "query",
-                        "node"))
+                    ProcessText.table(
+                        status.path("unconfirmed"), "address", "userAgent", "query", "node"))
             : "The drain was cancelled.");
     return ExitCodes.CHECK_FAILED;
   }

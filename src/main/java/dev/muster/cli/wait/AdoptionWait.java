@@ -7,6 +7,7 @@ import dev.muster.cli.api.ApiClient;
 import dev.muster.cli.api.ConnectionOptions;
 import dev.muster.cli.api.ExitCodes;
 import dev.muster.cli.output.KeyText;
+import dev.muster.cli.output.ProcessText;
 import dev.muster.cli.output.RestartText;
 import dev.muster.cli.output.Terminal;
 import java.util.ArrayList;
@@ -87,7 +88,7 @@ record AdoptionWait(ConnectionOptions connection, Terminal terminal, ChangeWait 
   }
 
   private static String describe(JsonNode process) {
-    String name = process.path(process.has("instance") ? "instance" : "client").asText();
+    String name = ProcessText.name(process);
     List<String> lines =
         new ArrayList<>(List.of("  " + name + ": " + process.path("status").asText()));
     lines.addAll(process.findValuesAsText("failure"));

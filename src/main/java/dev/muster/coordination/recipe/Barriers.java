@@ -10,6 +10,7 @@ import dev.muster.store.core.Path;
 import dev.muster.store.core.Stat;
 import dev.muster.store.replicated.ReplicatedStore;
 import dev.muster.store.replicated.write.OptimisticWriter;
+import dev.muster.store.replicated.write.Precondition;
 import dev.muster.store.replicated.write.WriteDecision;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -76,16 +77,19 @@ public final class Barriers {
   }
 
   /** Lifts a barrier, unless it is lifted already. Fails if the namespace does not exist. */
-  public CompletableFuture<Update> lift(PrimitiveKey key) {
+  public CompletableFuture<Update> lift(PrimitiveKey key, Precondition precondition) {
     return writer.run(
         key.path(),
-        state ->
-            raised(key.find(state)) == null
-                ? new WriteDecision.Return<>(new Update(null, false, state.revision()))
-                : Primitives.submit(
-                    state,
-                    key,
-                    List.of(new Change.Delete(raisedPath(key))),
-                    done -> new Update(null, true, done.revision())));
+        state -> {
+          Node raised = state.tree().find(raisedPath(key));
+          precondition.require("the raised barrier '" + key.name() + "'", raised);
+          return raised == null
+              ? new WriteDecision.Return<>(new Update(null, false, state.revision()))
+              : Primitives.submit(
+                  state,
+                  key,
+                  List.of(new Change.Delete(raisedPath(key))),
+                  done -> new Update(null, true, done.revision()));
+        });
   }
 }

@@ -40,6 +40,7 @@ import dev.muster.service.watch.ReadOptions;
 import dev.muster.store.core.State;
 import dev.muster.store.namespace.NamespaceNodes;
 import dev.muster.store.replicated.ReplicatedStore;
+import dev.muster.store.replicated.write.Precondition;
 import io.smallrye.mutiny.Uni;
 import jakarta.inject.Singleton;
 import java.time.Duration;
@@ -188,9 +189,11 @@ public class SourceService {
         Map.of("url", settings.url(), "ref", settings.ref()));
   }
 
-  public Uni<Versioned<Deleted>> delete(Call call, String namespace) {
+  public Uni<Versioned<Deleted>> delete(Call call, String namespace, Precondition precondition) {
     return administer(call, Action.SOURCE_DELETE, namespace)
-        .submit(() -> sources.delete(namespace), revision -> Deleted.at(revision, namespace));
+        .submit(
+            () -> sources.delete(namespace, precondition),
+            revision -> Deleted.at(revision, namespace));
   }
 
   /**

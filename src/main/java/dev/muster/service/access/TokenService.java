@@ -11,7 +11,9 @@ import dev.muster.service.Deleted;
 import dev.muster.service.Versioned;
 import dev.muster.service.watch.BlockingQueries;
 import dev.muster.service.watch.ReadOptions;
+import dev.muster.store.core.Node;
 import dev.muster.store.core.State;
+import dev.muster.store.replicated.write.Precondition;
 import io.smallrye.mutiny.Uni;
 import jakarta.inject.Singleton;
 import java.time.Instant;
@@ -38,7 +40,8 @@ public class TokenService {
       String created,
       String createdBy,
       @Nullable String expires,
-      @Nullable String lastUsed) {}
+      @Nullable String lastUsed,
+      long revision) {}
 
   public record TokenPage(List<TokenInfo> tokens, @Nullable String next) {}
 
@@ -65,30 +68,32 @@ public class TokenService {
             });
   }
 
-  public Uni<Versioned<Deleted>> delete(Call call, String name) {
+  public Uni<Versioned<Deleted>> delete(Call call, String name, Precondition precondition) {
     return call.perform(Action.TOKEN_DELETE, ACCESS)
         .submit(
             () ->
                 tokens.delete(
                     name,
+                    precondition,
                     call.recordAuditDetails(
                         Action.TOKEN_DELETE, AUDIT_SUBJECT_PREFIX + name, Map.of())),
             revision -> Deleted.at(revision, name));
   }
 
   private static TokenPage page(State state, Cursor cursor) {
-    return cursor.page(
-        Tokens.nodes(state), (name, node) -> info(Token.of(name, node)), TokenPage::new);
+    return cursor.page(Tokens.nodes(state), TokenService::info, TokenPage::new);
   }
 
-  private static TokenInfo info(Token token) {
+  private static TokenInfo info(String name, Node node) {
+    Token token = Token.of(name, node);
     return new TokenInfo(
         token.name(),
         token.roles(),
         Instant.ofEpochMilli(token.createdMillis()).toString(),
         token.createdBy(),
         timestamp(token.expiresMillis()),
-        timestamp(token.lastUsedMillis()));
+        timestamp(token.lastUsedMillis()),
+        node.stat().modifiedRevision());
   }
 
   static @Nullable String timestamp(@Nullable Long millis) {

@@ -16,6 +16,7 @@ import dev.muster.service.watch.WatchPoint;
 import dev.muster.store.core.Node;
 import dev.muster.store.core.Stat;
 import dev.muster.store.core.State;
+import dev.muster.store.replicated.write.Precondition;
 import io.smallrye.mutiny.Uni;
 import jakarta.inject.Singleton;
 import java.util.List;
@@ -91,9 +92,10 @@ public class BarrierService {
             update -> updated(key, update).createdIf(update.changed()));
   }
 
-  public Uni<Versioned<BarrierStatus>> lift(Call call, PrimitiveKey key) {
+  public Uni<Versioned<BarrierStatus>> lift(
+      Call call, PrimitiveKey key, Precondition precondition) {
     return call.perform(Action.BARRIER_DELETE, address(key))
-        .submit(() -> fenced(call).lift(key), update -> updated(key, update));
+        .submit(() -> fenced(call).lift(key, precondition), update -> updated(key, update));
   }
 
   private Barriers fenced(Call call) {

@@ -1,5 +1,6 @@
 package dev.muster.service.discovery;
 
+import static dev.muster.concurrent.Blocking.await;
 import static dev.muster.concurrent.Blocking.computeOnWorker;
 
 import dev.muster.access.permission.Address;
@@ -7,6 +8,8 @@ import dev.muster.access.permission.Verb;
 import dev.muster.discovery.registration.HostMaintenance;
 import dev.muster.discovery.registration.HostMaintenance.Impact;
 import dev.muster.discovery.registration.HostMaintenance.Updated;
+import dev.muster.error.ErrorCode;
+import dev.muster.error.MusterException;
 import dev.muster.service.Action;
 import dev.muster.service.Addresses;
 import dev.muster.service.Call;
@@ -73,10 +76,16 @@ public class HostService {
         .run(() -> queries.readOnWorker(call, options, state -> preview(call, state, address)));
   }
 
+  /**
+   * Begins a maintenance. Fails if its preview has a warning beyond the expected ones, if given.
+   */
   public Uni<Versioned<MaintenanceChanged>> beginMaintenance(
-      Call call, String address, String reason) {
+      Call call, String address, String reason, @Nullable List<String> expectedWarnings) {
     return call.perform(Action.MAINTENANCE_PUT, HOSTS)
         .runBlocking(() -> {
+          if (expectedWarnings != null) {
+            requireExpected(call, address, expectedWarnings);
+          }
           Updated done = hosts.by(call.actor()).begin(address, reason);
           var preview = computeOnWorker(() -> preview(call, store.local(), done.address()));
           return changed(done, preview.warnings());
@@ -86,6 +95,17 @@ public class HostService {
   public Uni<Versioned<MaintenanceChanged>> endMaintenance(Call call, String address) {
     return call.perform(Action.MAINTENANCE_DELETE, HOSTS)
         .runBlocking(() -> changed(hosts.by(call.actor()).end(address), null));
+  }
+
+  private void requireExpected(Call call, String address, List<String> expected) {
+    State state = await(store.linearizable());
+    List<String> warnings = computeOnWorker(() -> preview(call, state, address)).warnings();
+    if (warnings != null && !expected.containsAll(warnings)) {
+      throw new MusterException(
+          ErrorCode.REVISION_CONFLICT,
+          "The maintenance has not begun, because its effect has changed. "
+              + String.join(" ", warnings));
+    }
   }
 
   private static Host host(String address, Node node) {

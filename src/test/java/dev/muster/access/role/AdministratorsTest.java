@@ -139,7 +139,9 @@ class AdministratorsTest {
 
   @Test
   void aNodeWithoutAuthenticationRevokesTheLastToken() {
-    new Tokens(store, writer, () -> now, Administrators.EVERY_CALLER).delete("first", EVENT).join();
+    new Tokens(store, writer, () -> now, Administrators.EVERY_CALLER)
+        .delete("first", new Precondition.None(), EVENT)
+        .join();
     assertEquals(Set.of(), Tokens.nodes(store.local()).keySet());
   }
 
@@ -161,7 +163,7 @@ class AdministratorsTest {
   }
 
   private CompletableFuture<Long> revoke(String token) {
-    return tokens.delete(token, EVENT);
+    return tokens.delete(token, new Precondition.None(), EVENT);
   }
 
   private CompletableFuture<Users.Written> putUser(String role, @Nullable Boolean disabled) {

@@ -19,10 +19,12 @@ import jakarta.ws.rs.DELETE;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.PUT;
 import jakarta.ws.rs.Path;
+import java.util.List;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 import org.jboss.resteasy.reactive.RestPath;
+import org.jspecify.annotations.Nullable;
 
 @Path("/api/v1/hosts")
 @Tag(name = "Services")
@@ -34,7 +36,8 @@ public class HostsResource {
   }
 
   public record Maintenance(
-      @Schema(minLength = 1, maxLength = DiscoveryLimits.MAINTENANCE_BYTES_MAX) String reason) {}
+      @Schema(minLength = 1, maxLength = DiscoveryLimits.MAINTENANCE_BYTES_MAX) String reason,
+      @Nullable List<String> expectedWarnings) {}
 
   @GET
   @Operation(operationId = "listHosts", summary = "List hosts in maintenance")
@@ -59,7 +62,7 @@ public class HostsResource {
       summary = "Take a host's current and future instances out of traffic")
   @Performs(Action.MAINTENANCE_PUT)
   public Uni<Versioned<MaintenanceChanged>> begin(@RestPath String address, Maintenance body) {
-    return hosts.beginMaintenance(call(), address, body.reason());
+    return hosts.beginMaintenance(call(), address, body.reason(), body.expectedWarnings());
   }
 
   @DELETE

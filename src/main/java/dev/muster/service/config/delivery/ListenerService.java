@@ -42,10 +42,12 @@ import dev.muster.supervision.run.Status;
 import io.smallrye.mutiny.Uni;
 import jakarta.inject.Singleton;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.SortedSet;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -202,8 +204,10 @@ public class ListenerService {
       long heardSecondsAgo,
       int follows,
       int behind,
+      List<String> rejected,
       List<ClientSubscription> some) {
-    static ClientStatus of(ClientSummary client, ProcessLink link, State state) {
+    static ClientStatus of(
+        ClientSummary client, ProcessLink link, List<String> rejected, State state) {
       return new ClientStatus(
           client.identity().client(),
           link.application(),
@@ -218,6 +222,7 @@ public class ListenerService {
           TimeUnit.MILLISECONDS.toSeconds(client.lastSeen().idleMillis()),
           client.watching(),
           client.behind(),
+          rejected,
           client.sample().stream().map(watch -> ClientSubscription.of(watch, state)).toList());
     }
   }
@@ -355,6 +360,7 @@ public class ListenerService {
     State state = store.local();
     Map<String, Processes> byNamespace = new HashMap<>();
     Function<String, Processes> join = name -> Processes.of(state, name, new RegisteredInstances());
+    Map<String, Map<String, SortedSet<String>>> rejections = new HashMap<>();
     List<ClientStatus> clients = new ArrayList<>();
     for (ClientSummary client : found.entries()) {
       String name = client.identity().client();
@@ -369,7 +375,19 @@ public class ListenerService {
                   segments[2]);
         }
       }
-      clients.add(ClientStatus.of(client, link, state));
+      List<String> rejected =
+          client.sample().stream()
+              .map(watch -> watch.path().split("/", 4)[2])
+              .distinct()
+              .flatMap(namespace ->
+                  rejections
+                      .computeIfAbsent(namespace, first -> Runs.rejectedItems(state, first))
+                      .getOrDefault(name, Collections.emptySortedSet())
+                      .stream()
+                      .filter(item -> visibility.includesItem(namespace, item))
+                      .map(item -> namespace + "/" + item))
+              .toList();
+      clients.add(ClientStatus.of(client, link, rejected, state));
     }
     return Versioned.at(
         state.revision(),

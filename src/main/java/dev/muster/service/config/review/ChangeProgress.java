@@ -13,12 +13,13 @@ import dev.muster.config.rollout.RolloutPlan;
 import dev.muster.service.Call;
 import dev.muster.service.config.VisibleApplications;
 import dev.muster.service.config.rollout.CanaryApplication;
+import dev.muster.service.config.rollout.ProcessNames;
 import dev.muster.service.config.rollout.RegisteredInstances;
 import dev.muster.service.config.rollout.RolloutSummary;
 import dev.muster.store.core.State;
 import dev.muster.store.replicated.ClusterClock;
 import dev.muster.supervision.controller.CanaryProgress;
-import dev.muster.supervision.controller.CanaryProgress.CanaryFailure;
+import dev.muster.supervision.run.Failure;
 import dev.muster.supervision.run.Runs;
 import java.time.Instant;
 import java.util.List;
@@ -45,6 +46,10 @@ public record ChangeProgress(
     long revision) {
   private static final int FAILURES_MAX = 100;
 
+  /** A client's report that it cannot use an item of the canary. */
+  public record CanaryFailure(
+      String client, @Nullable String instance, String item, String reason) {}
+
   /** Describes a change whose rollout is running, paused or halted. Call it on a worker. */
   static ChangeProgress rollingOut(
       Call call,
@@ -63,7 +68,7 @@ public record ChangeProgress(
     List<String> overtakes =
         overtaken.values().stream().distinct().filter(visible::includesItem).toList();
     List<CanaryFailure> failures =
-        onlyVisible(CanaryProgress.failures(state, rollout), state, namespace, visible);
+        onlyVisible(CanaryProgress.failures(state, rollout), call, state, namespace, visible);
     CanaryKeys keys = CanaryKeys.of(state, namespace, rollout.items());
     return new ChangeProgress(
         namespace,
@@ -94,7 +99,7 @@ public record ChangeProgress(
             .filter(visible::includes)
             .toList();
     ChangeRecord.Canary aborted = published == 0 ? request.endedCanary(state, namespace) : null;
-    List<CanaryFailure> failures =
+    List<Failure> failures =
         aborted == null
             ? List.of()
             : abortedFailures(state, namespace, request, aborted.revision());
@@ -109,7 +114,7 @@ public record ChangeProgress(
         /* overtakes= */ List.of(),
         /* rollout= */ null,
         /* applications= */ List.of(),
-        onlyVisible(failures, state, namespace, visible),
+        onlyVisible(failures, call, state, namespace, visible),
         /* buildKeys= */ List.of(),
         /* unreadKeys= */ List.of(),
         why,
@@ -121,7 +126,11 @@ public record ChangeProgress(
 
   /** Keeps the first reports of the clients whose applications the caller may see. */
   private static List<CanaryFailure> onlyVisible(
-      List<CanaryFailure> failures, State state, String namespace, VisibleApplications visible) {
+      List<Failure> failures,
+      Call call,
+      State state,
+      String namespace,
+      VisibleApplications visible) {
     return failures.stream()
         .filter(failure ->
             Processes.of(state, namespace, new RegisteredInstances())
@@ -129,17 +138,21 @@ public record ChangeProgress(
                 .stream()
                 .allMatch(visible::includes))
         .limit(FAILURES_MAX)
+        .map(each ->
+            new CanaryFailure(
+                each.client(),
+                new ProcessNames(call, state, namespace).instanceOf(each.client()),
+                each.item(),
+                each.detail()))
         .toList();
   }
 
   /** Returns the reports on an aborted canary, for as long as delivery records are retained. */
-  private static List<CanaryFailure> abortedFailures(
+  private static List<Failure> abortedFailures(
       State state, String namespace, ChangeRequest request, long revision) {
     return request
         .itemNames()
-        .flatMap(item ->
-            Runs.failures(state, namespace, Map.of(item, revision)).stream()
-                .map(each -> new CanaryFailure(each.client(), item, each.detail())))
+        .flatMap(item -> Runs.failures(state, namespace, Map.of(item, revision)).stream())
         .limit(FAILURES_MAX)
         .toList();
   }

@@ -5,12 +5,23 @@ import dev.muster.supervision.controller.CanaryProgress;
 import dev.muster.supervision.controller.CanaryProgress.ApplicationProgress;
 import dev.muster.supervision.run.Use;
 import java.util.List;
+import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.jspecify.annotations.Nullable;
 
 /** The canary's clients and instances in one application. */
 public record CanaryApplication(
     String name,
     List<String> items,
+    @Schema(
+            enumeration = {
+              "failing",
+              "not-tried",
+              "needs-restart",
+              "applied",
+              "healthy",
+              "received"
+            })
+        String verdict,
     int received,
     int applied,
     int needsRestart,
@@ -36,6 +47,7 @@ public record CanaryApplication(
     return new CanaryApplication(
         application.name(),
         application.items().stream().filter(visible::includesItem).toList(),
+        verdict(application),
         application.count(use -> !use.isReported()),
         application.count(Use::isApplied),
         application.count(Use.NEEDS_RESTART::equals),
@@ -47,5 +59,22 @@ public record CanaryApplication(
         application.using(),
         application.restart(),
         application.restarting().isEmpty() ? null : application.restarting());
+  }
+
+  /** Returns the strongest claim that the application's reports and instances support. */
+  private static String verdict(ApplicationProgress application) {
+    if (application.count(Use.REJECTED::equals) + application.unhealthy() > 0) {
+      return "failing";
+    }
+    if (application.clients().isEmpty()) {
+      return "not-tried";
+    }
+    if (application.count(Use.NEEDS_RESTART::equals) > 0) {
+      return "needs-restart";
+    }
+    if (application.count(use -> !use.isReported()) == 0) {
+      return "applied";
+    }
+    return application.healthy() > 0 ? "healthy" : "received";
   }
 }

@@ -1,6 +1,7 @@
 package dev.muster.protocol.rest.discovery.bridge;
 
 import static dev.muster.protocol.rest.binding.CurrentRequest.call;
+import static dev.muster.protocol.rest.binding.CurrentRequest.precondition;
 
 import dev.muster.bridge.engine.BridgeKey;
 import dev.muster.bridge.service.BridgePreviewService;
@@ -10,6 +11,8 @@ import dev.muster.bridge.service.BridgeService.BridgeSyncStarted;
 import dev.muster.bridge.service.BridgeView;
 import dev.muster.bridge.service.BridgeView.BridgeList;
 import dev.muster.bridge.service.FailoverService;
+import dev.muster.protocol.rest.binding.Accepts;
+import dev.muster.protocol.rest.binding.ApiHeader;
 import dev.muster.protocol.rest.binding.Performs;
 import dev.muster.protocol.rest.binding.ReadParams;
 import dev.muster.protocol.rest.openapi.Statuses;
@@ -129,12 +132,13 @@ public class BridgesResource {
           "202 means that some copies remain. The bridge has the state `deleting` until they are"
               + " removed.")
   @Performs(Action.BRIDGE_DELETE)
+  @Accepts(ApiHeader.IF_MATCH)
   @Statuses(202)
   public Uni<Versioned<Deleted>> delete(
       @BeanParam BridgePath path,
       @Parameter(description = "Leaves the copies in the other registry, which may be gone")
           @RestQuery
           boolean force) {
-    return bridges.delete(call(), path.key(), force);
+    return bridges.delete(call(), path.key(), force, precondition());
   }
 }
