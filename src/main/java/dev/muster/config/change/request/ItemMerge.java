@@ -19,6 +19,7 @@ import dev.muster.format.edit.SelectedKey;
 import dev.muster.store.core.Bytes;
 import dev.muster.store.core.Node;
 import dev.muster.store.core.State;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -26,12 +27,15 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Merges the edits that were published since a request was made into one of its items. */
 final class ItemMerge {
+  private static final Pattern LIST_INDEX = Pattern.compile("\\[\\d+]");
+
   private ItemMerge() {}
 
   /**
@@ -94,6 +98,9 @@ final class ItemMerge {
     if (lines != null && changesOnly(name, current, own.withText(lines), keys)) {
       return own.withText(lines);
     }
+    if (sharesList(keys, ContentDiff.between(name, base.isBlank() ? null : base, current).keys())) {
+      throw conflict(name, "both changed the same list");
+    }
     // Keys that both have removed need no copy.
     List<KeyChange> differing = ContentDiff.between(name, current, own).keys();
     if (differing != null) {
@@ -113,6 +120,28 @@ final class ItemMerge {
     return changed != null
         && keys.containsAll(selection(changed))
         && merged.repeatedKeys(name).size() <= current.repeatedKeys(name).size();
+  }
+
+  /**
+   * Returns whether other keys have changed in a list that the request edits. Its elements may have
+   * moved then, so that a key such as {@code servers[1].port} belongs to another one.
+   */
+  private static boolean sharesList(Set<SelectedKey> own, @Nullable List<KeyChange> published) {
+    Set<SelectedKey> others = selection(published == null ? List.of() : published);
+    others.removeAll(own);
+    return !Collections.disjoint(listsOf(own), listsOf(others));
+  }
+
+  private static Set<SelectedKey> listsOf(Set<SelectedKey> keys) {
+    return keys.stream()
+        .flatMap(key ->
+            LIST_INDEX
+                .matcher(key.key())
+                .results()
+                .limit(1)
+                .map(index ->
+                    new SelectedKey(key.key().substring(0, index.start()), key.document())))
+        .collect(Collectors.toSet());
   }
 
   private static Set<SelectedKey> selection(List<KeyChange> changes) {

@@ -28,6 +28,7 @@ import dev.muster.config.review.ChangeRule.ReviewStatus;
 import dev.muster.config.rollout.RolloutPlan;
 import dev.muster.error.ErrorCode;
 import dev.muster.error.SuggestedCommand;
+import dev.muster.store.core.Bytes;
 import dev.muster.store.core.Change;
 import dev.muster.store.core.Guard;
 import dev.muster.store.core.Limits;
@@ -41,6 +42,7 @@ import java.util.LongSummaryStatistics;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Converts between the stored items of change requests and change sets. */
@@ -120,23 +122,49 @@ final class RequestContents {
     checkSize(plan, guards);
     for (Step step : plan.steps()) {
       String name = step.item();
-      Node before = step.before();
-      ItemVersion after = step.after();
-      long base = bases.getOrDefault(name, before == null ? 0 : before.stat().modifiedRevision());
-      RolloutPlan canary = step.change().canary();
-      long undone = step.change().edit().undoneCreation();
-      Item item = new Item(name, true, null, ItemMetadata.NONE, base, undone, canary);
-      if (after != null) {
-        Content content = after.content();
-        if (after.metadata().isSecret()) {
-          content = planner.encrypt(state, namespace, name, content, guards, changes);
-        } else if (Releases.wasSecret(state, namespace, name)) {
-          throw Planner.revealDenied(name, "a change request cannot publish it in plain text");
-        }
-        item = new Item(name, false, content, after.metadata(), base, after.origin(), canary);
+      Item item = itemOf(step, bases);
+      Content content = item.content();
+      if (content != null && item.metadata().isSecret()) {
+        Content encrypted = planner.encrypt(state, namespace, name, content, guards, changes);
+        item = item.withContent(encrypted, item.metadata());
+      } else if (content != null && Releases.wasSecret(state, namespace, name)) {
+        throw Planner.revealDenied(name, "a change request cannot publish it in plain text");
       }
       changes.add(item.put(request));
     }
+  }
+
+  private static Item itemOf(Step step, Map<String, Long> bases) {
+    String name = step.item();
+    Node before = step.before();
+    ItemVersion after = step.after();
+    long base = bases.getOrDefault(name, before == null ? 0 : before.stat().modifiedRevision());
+    RolloutPlan canary = step.change().canary();
+    long undone = step.change().edit().undoneCreation();
+    return after == null
+        ? new Item(name, true, null, ItemMetadata.NONE, base, undone, canary)
+        : new Item(name, false, after.content(), after.metadata(), base, after.origin(), canary);
+  }
+
+  /** Returns whether a request has exactly the items that {@link #add} would store for a plan. */
+  boolean matches(ChangeRequest request, Plan plan, Map<String, Long> bases) {
+    Map<String, Item> stored =
+        request.items().stream().collect(Collectors.toMap(Item::name, item -> item));
+    return stored.size() == plan.steps().size()
+        && plan.steps().stream().allMatch(step -> {
+          Item own = itemOf(step, bases);
+          Item other = stored.get(own.name());
+          return other != null
+              && own.attributes().equals(other.attributes())
+              && plaintext(plan, own).equals(plaintext(plan, other));
+        });
+  }
+
+  private Bytes plaintext(Plan plan, Item item) {
+    Content content = item.content();
+    return content == null
+        ? Bytes.EMPTY
+        : planner.decrypt(plan.state(), plan.namespace(), item.name(), content).data();
   }
 
   /** Checks the limits of a request and the namespace's quota. Deletions need no quota. */

@@ -36,6 +36,9 @@ final class RequestWrites {
   /**
    * Plans the transaction that stores a plan as a new request, or as the next version of one.
    *
+   * <p>If the editor has the same request open already, the result is that request. So a caller
+   * that has lost the response can repeat the call.
+   *
    * @param bases the base revisions that the caller declared, by item
    * @param alongside returns more changes for the transaction, given the request's number
    */
@@ -57,6 +60,7 @@ final class RequestWrites {
     Path path = ChangeRequest.path(namespace, number);
     List<Guard> guards = new ArrayList<>(List.of(new Guard.Exists(NamespaceNodes.path(namespace))));
     List<Change> changes = new ArrayList<>(alongside.apply(number));
+    boolean isRepeatable = replaced == null && changes.isEmpty();
     PSortedMap<String, String> attributes;
     if (replaced == null) {
       attributes = ChangeRequest.versionAttributes(1, Set.of(editor), publication, origin);
@@ -78,6 +82,10 @@ final class RequestWrites {
     }
     attributes = ChangeRequest.withEndsRollouts(attributes, plan.changeSet().endsRollouts());
     contents.add(plan, bases, path, guards, changes);
+    ChangeRequest earlier = isRepeatable ? findSame(contents, plan, bases, attributes) : null;
+    if (earlier != null) {
+      return planUpdate(namespace, earlier, attributes, null, null);
+    }
     changes.add(new Change.Put(path, withCommits(plan, replaced, editor), attributes));
     // Closing the request writes its nodes again, without their contents.
     plan.checkSize(changes.stream().map(RequestWrites::withoutData).toList());
@@ -86,6 +94,20 @@ final class RequestWrites {
     return planWrite(number, guards, changes)
         .withEvent(event.about(namespace, number, attributes, items))
         .withWhenFull(WhenFull.EVICT);
+  }
+
+  /** Finds the request with a plan's items and these attributes, which name its editor. */
+  private static @Nullable ChangeRequest findSame(
+      RequestContents contents,
+      Plan plan,
+      Map<String, Long> bases,
+      PSortedMap<String, String> attributes) {
+    return plan.state().tree().children(ChangeRequest.path(plan.namespace())).entrySet().stream()
+        .filter(entry -> entry.getValue().attributes().equals(attributes))
+        .map(entry -> ChangeRequest.read(entry.getKey(), entry.getValue()))
+        .filter(request -> contents.matches(request, plan, bases))
+        .findFirst()
+        .orElse(null);
   }
 
   /** Returns the comments of a request, and one that lists its commits if there are several. */

@@ -247,6 +247,24 @@ class ChangeRequestsTest extends ChangeRequestFixture {
   }
 
   @Test
+  void aRepeatedCreationReturnsTheOpenRequest() {
+    Proposal x = proposal("x", "1");
+    assertEquals(1, createRequest(x));
+    assertEquals(1, createRequest(x));
+
+    // Another content, item, author, message or base is another request.
+    assertEquals(2, createRequest(proposal("x", "2")));
+    assertEquals(3, createRequest(x, proposal("y", "1")));
+    requests.create("n", List.of(x), "bob", ANN).join();
+    requests.create("n", List.of(x), "ann", new Publication("ann", "other")).join();
+    put(configs, "x", "0").join();
+    assertEquals(6, createRequest(x));
+
+    requests.withdraw("n", 6, actor("ann")).join();
+    assertEquals(7, createRequest(x));
+  }
+
+  @Test
   void evictsOldestClosedRequestsWithoutReusingNumbers() {
     long first = createRequest(proposal("x", "1"));
     publish(first);

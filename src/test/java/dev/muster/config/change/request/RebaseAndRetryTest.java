@@ -46,6 +46,8 @@ class RebaseAndRetryTest extends ChangeRequestFixture {
           a.yml;        a: 1|b: 1|;       a: 2|b: 1|;       a: 2|b: 2|;        a: 2|b: 2|
           a.properties; a=1|b=1|c=1|;     a=2|b=1|c=1|;     a=1|c=1|;          a=2|c=1|
           a.json;       {"a":1,"b":1};    {"a":2,"b":1};    {"a":1,"b":2};     {"a":2,"b":2}
+          a.json;       {"s":[1],"t":[1]}; {"s":[2],"t":[1]}; {"s":[1],"t":[2]}; {"s":[2],"t":[2]}
+          a.yml;        s:|- 1|- 2|- 3|;  s:|- 9|- 2|- 3|;  s:|- 1|- 2|- 8|;   s:|- 9|- 2|- 8|
           a.txt;        one|two|;         ONE|two|;         one|TWO|;          ONE|TWO|
           """)
   void aRebaseKeepsBothEdits(
@@ -89,6 +91,18 @@ class RebaseAndRetryTest extends ChangeRequestFixture {
     long number = createRequest(proposal("a.yml", null));
     put(configs, "a.yml", "a: 99").join();
     assertRejected(ErrorCode.HARMFUL_CHANGE, requests.rebase("n", number, actor("ann")).join());
+  }
+
+  @Test
+  void anEditOfAListElementIsRefusedAfterTheElementsHaveMoved() {
+    String a = "- host: a|  port: 80|";
+    WriteResult result =
+        rebaseAfter(
+            "a.yml",
+            "servers:|" + a + "- host: b|  port: 80|",
+            "servers:|- host: new|  port: 80|" + a + "- host: b|  port: 80|",
+            "servers:|" + a + "- host: b|  port: 81|");
+    assertRejected(ErrorCode.BASE_MOVED, result);
   }
 
   @Test

@@ -54,6 +54,19 @@ class RequestedSecretsTest extends ChangeRequestFixture {
   }
 
   @Test
+  void aRepeatedRequestForASecretIsStoredOnce() {
+    var writer = new ChangeRequests(store, new Secrets(TestMasterKeys.of("a")));
+    MetadataChange secret = new MetadataChange(null, null, null, true);
+    List<Long> numbers =
+        List.of("hunter2", "hunter2", "hunter3").stream()
+            .map(text -> List.of(new Proposal("x", content(text), secret, null, null)))
+            .map(proposals -> writer.create("n", proposals, "ann", ANN).join())
+            .map(result -> assertInstanceOf(WriteResult.RequestUpdated.class, result).number())
+            .toList();
+    assertEquals(List.of(1L, 1L, 2L), numbers);
+  }
+
+  @Test
   void theFirstSecretsOfANamespaceShareOneNewDataKey() {
     Secrets secrets = new Secrets(TestMasterKeys.of("a"));
     MetadataChange secret = new MetadataChange(null, null, null, true);
