@@ -11291,6 +11291,15 @@ components:
           format: int64
           description: The number of events that found the queue full since the webhook
             was created
+        failed:
+          type: integer
+          format: int32
+          description: "The number of events that were given up and can be sent again,\
+            \ up to 100"
+        failure:
+          type: string
+          description: Why the newest of the `failed` events was given up; absent
+            if there is none
         error:
           type: string
           description: Why the latest attempt failed; absent if it succeeded or there
@@ -11308,6 +11317,7 @@ components:
       - disabled
       - pending
       - dropped
+      - failed
       - revision
     WebhookList:
       type: object
@@ -12787,9 +12797,9 @@ paths:
         in: query
         schema:
           type: string
-      - description: "Part of a subject or an item, such as `cart.yml`, in any case.\
-          \ A path such as `namespaces/shop` selects that resource and everything\
-          \ under it"
+      - description: "Part of a subject or an item, such as `cart.yml` or `shop/cart.yml`,\
+          \ in any case. A path such as `namespaces/shop` selects that resource and\
+          \ everything under it"
         name: subject
         in: query
         schema:
@@ -12982,9 +12992,9 @@ paths:
         in: query
         schema:
           type: string
-      - description: "Part of a subject or an item, such as `cart.yml`, in any case.\
-          \ A path such as `namespaces/shop` selects that resource and everything\
-          \ under it"
+      - description: "Part of a subject or an item, such as `cart.yml` or `shop/cart.yml`,\
+          \ in any case. A path such as `namespaces/shop` selects that resource and\
+          \ everything under it"
         name: subject
         in: query
         schema:

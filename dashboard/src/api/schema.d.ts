@@ -9411,6 +9411,13 @@ export interface components {
             error?: string;
             /** @description The event types to send, such as `rollout.halted` or `review.*`; empty for all */
             events: string[];
+            /**
+             * Format: int32
+             * @description The number of events that were given up and can be sent again, up to 100
+             */
+            failed: number;
+            /** @description Why the newest of the `failed` events was given up; absent if there is none */
+            failure?: string;
             /** @description `standard` (default) for a Standard Webhooks event, or `slack` for a Slack-compatible message */
             format: string;
             /** @description The webhook's name */
@@ -10409,7 +10416,7 @@ export interface operations {
                 outcome?: "done" | "refused" | "failed" | "unknown";
                 /** @description The start of the time range, such as `2027-01-31T08:00:00Z`, or its first day in UTC, such as `2027-01-31` */
                 since?: string;
-                /** @description Part of a subject or an item, such as `cart.yml`, in any case. A path such as `namespaces/shop` selects that resource and everything under it */
+                /** @description Part of a subject or an item, such as `cart.yml` or `shop/cart.yml`, in any case. A path such as `namespaces/shop` selects that resource and everything under it */
                 subject?: string;
                 /** @description The end of the time range, or its last day in UTC */
                 until?: string;
@@ -10527,7 +10534,7 @@ export interface operations {
                 outcome?: "done" | "refused" | "failed" | "unknown";
                 /** @description The start of the time range, such as `2027-01-31T08:00:00Z`, or its first day in UTC, such as `2027-01-31` */
                 since?: string;
-                /** @description Part of a subject or an item, such as `cart.yml`, in any case. A path such as `namespaces/shop` selects that resource and everything under it */
+                /** @description Part of a subject or an item, such as `cart.yml` or `shop/cart.yml`, in any case. A path such as `namespaces/shop` selects that resource and everything under it */
                 subject?: string;
                 /** @description The end of the time range, or its last day in UTC */
                 until?: string;

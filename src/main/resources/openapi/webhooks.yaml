@@ -19,6 +19,8 @@ WebhookInfo:
   disabled: Whether the receiver has responded with 410 or the cluster was restored, so that it gets no requests until the webhook is retried or saved again
   pending: The number of events in the queue
   dropped: The number of events that found the queue full since the webhook was created
+  failed: The number of events that were given up and can be sent again, up to 100
+  failure: Why the newest of the `failed` events was given up; absent if there is none
   error: Why the latest attempt failed; absent if it succeeded or there has been none
   revision: The revision that last changed the settings
 

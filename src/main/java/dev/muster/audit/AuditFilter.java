@@ -7,11 +7,14 @@ import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
 import java.util.Collections;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 
@@ -33,6 +36,7 @@ public record AuditFilter(long sinceMillis, long untilMillis, Map<String, String
   public static final AuditFilter ALL = new AuditFilter(0, Long.MAX_VALUE, Map.of());
 
   private static final Set<String> NAMES = Set.of(WHO, AUTHOR, ACTION, SUBJECT);
+  private static final Pattern IN_NAMESPACE = Pattern.compile("namespaces/([^/]+/)[^/]+/(.+)");
   private static final ObjectMapper JSON = new ObjectMapper();
 
   public AuditFilter {
@@ -49,8 +53,10 @@ public record AuditFilter(long sinceMillis, long untilMillis, Map<String, String
       String name = field.getKey();
       if (NAMES.contains(name)) {
         String part = lowerCase(field.getValue());
-        String raw = lowerCase(AuditLine.escape(field.getValue()));
-        all = all.and(line -> lowerCase(line).contains(raw) && hasPart(line, name, part));
+        List<String> raw = List.of(lowerCase(AuditLine.escape(field.getValue())).split("/", 2));
+        all =
+            all.and(line ->
+                raw.stream().allMatch(lowerCase(line)::contains) && hasPart(line, name, part));
       } else {
         String raw = AuditLine.fieldPrefix(name, field.getValue()) + '"';
         all = all.and(line -> line.contains(raw));
@@ -80,8 +86,13 @@ public record AuditFilter(long sinceMillis, long untilMillis, Map<String, String
 
   /**
    * A path selects that resource and those below it: {@code namespaces/shop} is not {@code shop2}.
+   * A name may also follow its namespace directly, as in {@code shop/cart.yml}.
    */
   private static boolean matchesResource(String resource, String part) {
+    Matcher named = IN_NAMESPACE.matcher(resource);
+    if (named.matches() && (named.group(1) + named.group(2)).startsWith(part)) {
+      return true;
+    }
     return (resource.startsWith(part) && part.contains("/") && !part.endsWith("/"))
         ? (resource.length() == part.length() || resource.charAt(part.length()) == '/')
         : resource.contains(part);

@@ -127,6 +127,13 @@ public record Outbox(State state, Webhook webhook) {
         read(children(PENDING).descendingMap()), read(children(LOG).descendingMap()));
   }
 
+  /** Returns the logged events that were given up and not sent again, newest first. */
+  public List<Delivery> failed() {
+    return read(children(LOG).descendingMap())
+        .filter(logged -> logged.status() == Delivery.Status.FAILED)
+        .toList();
+  }
+
   /** Returns the latest completed attempt, if any. */
   public Delivery.@Nullable Attempt lastAttempt() {
     return Stream.concat(Stream.ofNullable(next()), read(children(LOG).descendingMap()).limit(1))

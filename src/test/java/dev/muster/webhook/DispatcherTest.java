@@ -191,6 +191,8 @@ class DispatcherTest {
     }
     respond(200);
     assertEquals(List.of(Status.FAILED, Status.DELIVERED), statuses());
+    assertEquals(
+        List.of("1"), fixture.outbox("a").failed().stream().map(Delivery::summary).toList());
   }
 
   @Test

@@ -23,12 +23,15 @@ public final class WebhookViews {
       boolean disabled,
       int pending,
       long dropped,
+      int failed,
+      @Nullable String failure,
       @Nullable String error,
       long revision) {
 
     static WebhookInfo of(Outbox outbox, WebhookUrls urls) {
       Webhook webhook = outbox.webhook();
       Webhook.Settings settings = webhook.settings();
+      List<Delivery> failed = outbox.failed();
       return new WebhookInfo(
           webhook.name(),
           urls.visible(outbox.state(), webhook),
@@ -39,6 +42,8 @@ public final class WebhookViews {
           outbox.isDisabled(),
           outbox.pendingCount(),
           outbox.droppedCount(),
+          failed.size(),
+          failed.isEmpty() ? null : failed.getFirst().last().error(),
           outbox.error(),
           webhook.revision());
     }

@@ -47,8 +47,9 @@ public record AuditFilterParams(
         @Nullable String action,
     @Parameter(
             description =
-                "Part of a subject or an item, such as `cart.yml`, in any case. A path such as"
-                    + " `namespaces/shop` selects that resource and everything under it")
+                "Part of a subject or an item, such as `cart.yml` or `shop/cart.yml`, in any case."
+                    + " A path such as `namespaces/shop` selects that resource and everything under"
+                    + " it")
         @RestQuery
         @Nullable String subject,
     @Parameter(
