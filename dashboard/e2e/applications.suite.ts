@@ -243,6 +243,51 @@ test("a kept edit stays in its profile's document after a colleague has moved th
   browser.expectNoErrors();
 });
 
+test("cell edits meet a moved list, a file that a colleague creates and a lost response", async () => {
+  const servers = (...hosts: string[]) =>
+    `servers:\n${hosts.map((host) => `- host: ${host}\n  port: 80\n`).join("")}`;
+  const base = "spring.profiles.active: dev\npool: 1\n";
+  await api("PUT", "races");
+  await api("PUT", "races/configs/act.yaml", base + servers("a", "b"));
+  await api("PUT", "races/configs/act-dev.yaml", "pool: 2\n");
+  await api("GET", "races/effective/act?profile=prod", undefined, "act-1");
+  const browser = await env.openWindow();
+  const { page } = browser;
+  const dialog = page.getByRole("dialog");
+  const publish = dialog.getByRole("button", { name: "Publish" });
+  await browser.go("/ns/races/applications/act");
+
+  await editValue(page, "servers[1].port for prod", "81");
+  await dialog.getByRole("radio", { name: "Edit act.yaml" }).check();
+  await confirmDialog(page, ADD);
+  await editValue(page, "pool for prod", "3");
+  expect(await dialog.getByRole("radio", { name: "Create act-prod.yaml" }).isChecked()).toBe(true);
+  await confirmDialog(page, ADD);
+
+  await api("PUT", "races/configs/act.yaml", base + servers("new", "a", "b"));
+  await api("PUT", "races/configs/act-prod.yaml", "theirs: 1\n");
+  await page.getByRole("button", { name: "Review change" }).click();
+  await dialog.getByText("+pool: 3").waitFor();
+  expect(await dialog.getByText("-theirs: 1").count()).toBe(0);
+  await dialog.getByRole("button", { name: "Keep my edits" }).click();
+  expect(await publish.isDisabled()).toBe(true);
+  await dialog.getByRole("button", { name: "Discard these edits" }).click();
+
+  const isCreation = ({ pathname, searchParams }: URL) =>
+    pathname.endsWith("/change-requests") && !searchParams.has("dryRun");
+  await page.route(isCreation, (route) => route.fetch().then(() => route.abort()), { times: 1 });
+  await publish.click();
+  await dialog.getByText("Cannot reach the server").waitFor();
+  await confirmDialog(page, "Publish");
+  expect(await api("GET", "races/configs/act.yaml")).toBe(base + servers("new", "a", "b"));
+  expect(await api("GET", "races/configs/act-prod.yaml")).toBe("theirs: 1\npool: 3\n");
+  expect(await api("GET", "races/change-requests/1")).toMatchObject({
+    request: { state: "published" },
+  });
+  await expect(api("GET", "races/change-requests/2")).rejects.toThrow("404");
+  browser.expectNoErrors();
+});
+
 test("processes show their software version and configuration status", async () => {
   const item = "cart/application.yaml";
   const report = async (client: string, name: string, which = "current", failed = "") => {

@@ -112,7 +112,7 @@ test("admin actions list forced releases and access changes with author and reas
   await page.getByRole("status").getByText("Live", { exact: true }).waitFor();
   await env.muster.call("PUT", "access/users/gil", { roles: ["reader"] });
   await page.getByRole("link", { name: "Admin actions" }).first().click();
-  await page.getByRole("row", { name: /shop\/orders .*ann its holder hangs/ }).waitFor();
+  await page.getByRole("row", { name: /shop\/locks\/orders .*ann its holder hangs/ }).waitFor();
   await page.getByRole("row", { name: /access\/users\/gil user.put/ }).waitFor();
   await browser.checkAccessibility("events-force");
   browser.expectNoErrors();

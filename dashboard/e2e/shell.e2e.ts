@@ -218,6 +218,19 @@ test("Enter in the command palette opens a result of the current text", async ()
   browser.expectNoErrors();
 });
 
+test("only the command palette fails if it is first opened without a connection", async () => {
+  await env.muster.call("PUT", "namespaces/shop");
+  await env.muster.call("PUT", "namespaces/shop/services/till", { description: "Tills" });
+  const browser = await env.openWindow();
+  const { page } = browser;
+  await browser.go("/ns/shop/services/till?tab=settings");
+  await page.getByLabel("Owner").fill("team-till");
+  await page.context().setOffline(true);
+  await page.getByRole("button", { name: "Go to" }).click();
+  await page.getByText("Could not load this part of the dashboard").waitFor();
+  expect(await page.getByLabel("Owner").inputValue()).toBe("team-till");
+});
+
 test("the search by name finds deleted items under Deleted", async () => {
   await env.muster.call("PUT", "namespaces/shop");
   for (const name of ["Banner.txt", "footer.txt"]) {

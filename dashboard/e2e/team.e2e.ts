@@ -47,6 +47,26 @@ function actionsOf({ page }: BrowserWindow): Promise<string[]> {
   return page.getByRole("button", { name: ACTIONS }).allTextContents();
 }
 
+test("a user without grants is told so, and the page stops asking", async () => {
+  await asAdmin("PUT", "access/roles/nothing", { grants: [] });
+  const browser = await signIn("newcomer", ["nothing"]);
+  const { page } = browser;
+  await page.clock.install();
+  await browser.go("/");
+  await page.getByRole("heading", { name: "No rights" }).waitFor();
+  await page.getByRole("banner").getByText("No rights").waitFor();
+  const denied: string[] = [];
+  page.on("response", (response) => response.status() === 403 && denied.push(response.url()));
+
+  // The page asks for the user's grants every 30 seconds.
+  await asAdmin("PUT", "access/roles/nothing", { grants: [{ verbs: ["read"], on: "/" }] });
+  await page.clock.runFor(31_000);
+  await page.getByRole("heading", { name: "Overview" }).waitFor();
+  await page.getByText("Live", { exact: true }).waitFor();
+  expect(denied).toEqual([]);
+  browser.expectNoErrors();
+});
+
 test("a publisher without reveal rotates a secret", async () => {
   await asAdmin("PUT", "namespaces/vault");
   const item = "namespaces/vault/configs/db.yaml";

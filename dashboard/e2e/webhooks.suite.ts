@@ -88,8 +88,20 @@ test("retries at once, and sends a failed event again", async () => {
   const again = page.getByRole("button", { name: "Send again" });
   await again.waitFor();
   status = 204;
+  // A later success does not hide the failed event.
+  await env.muster.call("POST", `${webhook}/test`);
+  await env.muster.call("POST", `${webhook}/retry`);
+  await expect.poll(() => env.muster.call("GET", webhook)).toMatchObject({ pending: 0, failed: 1 });
+  const [testEvent] = ids.splice(REJECTED_ATTEMPTS_MAX);
+  expect(testEvent).not.toBe(ids[0]);
+  await browser.go("/ns/depot/webhooks");
+  await page.getByRole("row", { name: /1 failed.*400/ }).waitFor();
+  expect(await page.getByText("no errors").count()).toBe(0);
+
+  await browser.go("/ns/depot/webhooks/ci");
   await again.click();
-  await page.getByText("HTTP 204").waitFor();
+  await page.getByText("HTTP 204").nth(1).waitFor();
+  await page.getByText("no errors").waitFor();
   expect(ids).toEqual(Array.from({ length: REJECTED_ATTEMPTS_MAX + 1 }, () => ids[0]));
   browser.expectNoErrors();
 });

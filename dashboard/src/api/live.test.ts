@@ -30,6 +30,7 @@ let sources: FakeEventSource[];
 let delivered: TreeEvent[][];
 let resets: number;
 let liveness: Liveness[];
+let stream: LiveStream;
 let stop: () => void;
 
 const newest = () => {
@@ -49,7 +50,7 @@ beforeEach(async () => {
   delivered = [];
   resets = 0;
   liveness = [];
-  const stream = new LiveStream((url) => {
+  stream = new LiveStream((url) => {
     sources.push(new FakeEventSource(url));
     return newest() as unknown as EventSource;
   });
@@ -177,4 +178,14 @@ test("stays live if the node only limits the rate of requests", async () => {
   vi.stubGlobal("fetch", () => Promise.resolve(new Response("{}", { status: 429 })));
   await vi.advanceTimersByTimeAsync(10_000);
   expect(liveness).toEqual([{ live: true }]);
+});
+
+test("stays closed while the user may not watch", async () => {
+  newest().fail(true);
+  stream.permit(false);
+  await vi.advanceTimersByTimeAsync(60_000);
+  expect(sources).toHaveLength(1);
+  stream.permit(true);
+  await vi.advanceTimersByTimeAsync(2_000);
+  expect(sources).toHaveLength(2);
 });

@@ -87,6 +87,7 @@ export class LiveStream {
   private retryTimer: ReturnType<typeof setTimeout> | undefined;
   private hiddenTimer: ReturnType<typeof setTimeout> | undefined;
   private current: Liveness = { live: false, sinceMillis: Date.now() };
+  private isPermitted = true;
 
   constructor(
     private readonly create: (url: string) => EventSource = (url) => new EventSource(url),
@@ -107,6 +108,14 @@ export class LiveStream {
       this.listeners.delete(listener);
       if (this.listeners.size === 0) this.stop();
     };
+  }
+
+  /** Keeps the stream closed while the user may not watch, because each denial is audited. */
+  permit(isPermitted: boolean): void {
+    if (isPermitted === this.isPermitted) return;
+    this.isPermitted = isPermitted;
+    if (!isPermitted) this.disconnect();
+    else if (this.listeners.size > 0) this.reset();
   }
 
   private start(): void {
@@ -138,6 +147,7 @@ export class LiveStream {
 
   private open(): void {
     this.close();
+    if (!this.isPermitted) return;
     const attempt = ++this.attempt;
     const from = this.lastRevision > 0 ? Promise.resolve(this.lastRevision) : watchStartRevision();
     from.then(

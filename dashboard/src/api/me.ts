@@ -17,6 +17,11 @@ export function useMe() {
   });
 }
 
+/** Whether the user is known to have no permission at all, so that even watching is denied. */
+export function hasNoGrants(me: Caller | undefined): boolean {
+  return me?.grants.length === 0;
+}
+
 /** Whether the server has authenticated the user, and so records their name itself. */
 export function useSignedIn(): boolean {
   const me = useMe().data;

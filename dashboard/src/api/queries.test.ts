@@ -21,11 +21,12 @@ function live(client: QueryClient) {
       listeners.push(listener);
       return () => undefined;
     },
+    permit: vi.fn(),
   };
   const stop = refetchOnChanges(client, stream as unknown as LiveStream);
   const change = (events: readonly TreeEvent[]) =>
     listeners.forEach((listener) => listener.changes(events));
-  return { change, stop };
+  return { change, stop, permit: stream.permit };
 }
 
 test("a slow query completes despite frequent changes, and is then refetched", async () => {
@@ -131,6 +132,7 @@ test("leaves the stream when the session ends, and returns after a sign-in", asy
       listeners++;
       return () => listeners--;
     },
+    permit: () => undefined,
   };
   const stop = refetchOnChanges(client, stream as unknown as LiveStream);
   const failWith = (status: number) =>
@@ -149,4 +151,15 @@ test("leaves the stream when the session ends, and returns after a sign-in", asy
   expect(listeners).toBe(1);
   stop();
   expect(listeners).toBe(0);
+});
+
+test.each([
+  [[], false],
+  [[{ verbs: ["register"], on: "/namespaces/shop/services/cart" }], true],
+])("a user with the grants %j may watch: %s", (grants, isPermitted) => {
+  const client = createQueryClient();
+  const { stop, permit } = live(client);
+  client.setQueryData([ME], { grants });
+  expect(permit).toHaveBeenLastCalledWith(isPermitted);
+  stop();
 });

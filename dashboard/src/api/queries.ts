@@ -1,7 +1,7 @@
 import { notifyManager, QueryCache, QueryClient, type Query } from "@tanstack/react-query";
 import { ApiProblem, isCutOff } from "./http";
 import type { Listener, LiveStream, TreeEvent } from "./live";
-import { ME } from "./me";
+import { hasNoGrants, ME } from "./me";
 
 declare module "@tanstack/react-query" {
   interface Register {
@@ -136,6 +136,7 @@ export function refetchOnChanges(client: QueryClient, stream: LiveStream): () =>
   };
   let unsubscribe: (() => void) | undefined;
   const followSession = () => {
+    stream.permit(!hasNoGrants(client.getQueryData([ME])));
     if (isSignedOut(client)) {
       unsubscribe?.();
       unsubscribe = undefined;

@@ -1,5 +1,4 @@
 import { Table, Tbody, Td, Th, Thead, Tr } from "@patternfly/react-table";
-import { Link } from "react-router";
 import type { Schemas } from "../api/http";
 import { Loaded } from "../ui/Loaded";
 import { EmptyHelp } from "../ui/EmptyHelp";
@@ -7,6 +6,7 @@ import { RelativeTime } from "../ui/time";
 import { useAdminActions } from "./api";
 import { formatFacts } from "./facts";
 import { LoadOlder } from "./LoadOlder";
+import { Subject } from "./Subject";
 
 type AuditEvent = Schemas["AuditEvent"];
 
@@ -71,21 +71,11 @@ const ACTIONS: Readonly<Record<string, string>> = { "force-release": "force-rele
 
 /** Describes an event. Its subject is an API path such as `namespaces/shop/locks/orders`. */
 function EventDescription({ event }: { event: AuditEvent }) {
-  const [, namespace, kind, name] = event.subject.split("/").map(decodeURIComponent);
   const action = ACTIONS[event.action.split(".").at(-1) ?? ""] ?? event.action;
   const facts = formatFacts(event.facts);
   return (
     <>
-      {namespace === undefined || kind === undefined || name === undefined ? (
-        event.subject
-      ) : (
-        <Link
-          to={`/ns/${encodeURIComponent(namespace)}/coordination/${kind}/${encodeURIComponent(name)}`}
-        >
-          {namespace}/{name}
-        </Link>
-      )}{" "}
-      {action}
+      <Subject subject={event.subject} /> {action}
       {facts !== "" && <span className="muster-subtle"> ({facts})</span>}
     </>
   );

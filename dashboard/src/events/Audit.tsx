@@ -1,9 +1,7 @@
 import { Alert, Button, Label } from "@patternfly/react-core";
 import { Table, Tbody, Td, Th, Thead, Tr } from "@patternfly/react-table";
 import { useState } from "react";
-import { Link } from "react-router";
 import { apiUrl, type Schemas } from "../api/http";
-import { itemAddress, requestAddress, rolloutAddress, serviceAddress } from "../ui/addresses";
 import { Loaded, ProblemAlert } from "../ui/Loaded";
 import { EmptyHelp } from "../ui/EmptyHelp";
 import { RelativeTime } from "../ui/time";
@@ -15,6 +13,7 @@ import { formatFacts } from "./facts";
 import { KindFilter } from "./KindFilter";
 import { LoadOlder } from "./LoadOlder";
 import { OutcomeFilter } from "./OutcomeFilter";
+import { Subject } from "./Subject";
 
 type Entry = Schemas["AuditRecord"];
 
@@ -236,7 +235,9 @@ const ITEMS_SHOWN = 3;
 function Items({ record: { subject, items = [] }, search }: { record: Entry; search: string }) {
   const [isExpanded, setExpanded] = useState(false);
   if (items.length === 1 && items[0] === subject) return null;
-  const rank = (item: string) => (item.toLowerCase().includes(search.toLowerCase()) ? 0 : 1);
+  // A search such as `shop/cart.yml` leaves out the middle of the item's path.
+  const name = search.slice(search.indexOf("/") + 1).toLowerCase();
+  const rank = (item: string) => (item.toLowerCase().includes(name) ? 0 : 1);
   const sorted = [...items].sort((a, b) => rank(a) - rank(b));
   return (
     <>
@@ -252,31 +253,4 @@ function Items({ record: { subject, items = [] }, search }: { record: Entry; sea
       )}
     </>
   );
-}
-
-/** Links an audited resource, such as `namespaces/shop/configs/web/app.yaml`, to its page. */
-function Subject({ subject }: { subject: string }) {
-  const to = pageOf(subject);
-  return to === undefined ? subject : <Link to={to}>{subject}</Link>;
-}
-
-/** Returns the page URL of an audited resource, if it has one. */
-function pageOf(subject: string): string | undefined {
-  const [top, namespace = "", kind, ...name] = subject.split("/");
-  if (top !== "namespaces" || name.length === 0) return undefined;
-  switch (kind) {
-    case "services":
-      return serviceAddress(namespace, name[0] ?? "");
-    case "configs":
-    case "metadata":
-    case "properties":
-    case "history":
-      return itemAddress(namespace, name.join("/"));
-    case "rollouts":
-      return rolloutAddress(namespace, name.join("/"));
-    case "change-requests":
-      return requestAddress(namespace, name.join("/"));
-    default:
-      return undefined;
-  }
 }

@@ -237,6 +237,10 @@ const COORDINATION_ACTIONS: Readonly<
   groups: [["", "member joined", "member left", "member updated"]],
 };
 
+export function isCoordinationKind(kind: string): boolean {
+  return Object.hasOwn(COORDINATION_ACTIONS, kind);
+}
+
 function describeCoordination(
   event: TreeEvent,
   batch: RevisionEvents,

@@ -2,6 +2,7 @@ import { expect, test } from "vitest";
 import type { TreeEvent } from "../api/live";
 import { formatFacts } from "./facts";
 import { entryAddress, toEntries } from "./entries";
+import { pageOf } from "./Subject";
 import { Tail } from "./tail";
 
 function events(revision: number, ...changes: readonly (readonly [TreeEvent["kind"], string])[]) {
@@ -112,4 +113,14 @@ test("an empty fact is formatted with the word no", () => {
     "grants read /namespaces/shop, no holders",
   );
   expect(formatFacts({})).toBe("");
+});
+
+test.each([
+  ["namespaces/shop/change-requests/3", "/ns/shop/changes/3"],
+  ["namespaces/shop/locks/orders", "/ns/shop/coordination/locks/orders"],
+  ["namespaces/shop/configs/web/a.yaml", "/ns/shop/configs/web/a.yaml"],
+  ["namespaces/shop/bridges/consul", undefined],
+  ["access/users/gil", undefined],
+])("the audited resource %s has the page %s", (subject, page) => {
+  expect(pageOf(subject)).toBe(page);
 });

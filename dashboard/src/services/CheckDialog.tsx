@@ -1,6 +1,6 @@
-import { useMutation } from "@tanstack/react-query";
+import { useMutation, useQueryClient } from "@tanstack/react-query";
 import { useState } from "react";
-import type { ServiceName } from "../api/instances";
+import { serviceKey, type ServiceName } from "../api/instances";
 import { FormDialog } from "../ui/FormDialog";
 import { CheckFields, useChecksAreOff } from "./CheckFields";
 import type { Check } from "./checks";
@@ -20,9 +20,14 @@ export function CheckDialog({
 }) {
   const [check, setCheck] = useState<Check | undefined>(original);
   const areOff = useChecksAreOff();
+  const client = useQueryClient();
   const saving = useMutation({
     mutationFn: () => saveCheck({ ...name, id }, original.id, check),
-    onSuccess: onClose,
+    onSuccess: async () => {
+      // Otherwise a dialog that is opened again at once would show, and save, the old check.
+      await client.invalidateQueries({ queryKey: serviceKey(name, "instance", id) });
+      onClose();
+    },
   });
   return (
     <FormDialog

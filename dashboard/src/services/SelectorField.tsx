@@ -1,7 +1,20 @@
-import { TextInput } from "@patternfly/react-core";
+import { TextInput, type TextInputProps } from "@patternfly/react-core";
 import { useState } from "react";
 
-/** A label selector input. It commits on Enter or blur, so that no partial selector is sent. */
+/** A label selector input. */
+export function SelectorInput(props: Omit<TextInputProps, "ref">) {
+  return (
+    <TextInput
+      className="muster-mono services-selector"
+      placeholder="version=2.1, !tag.canary"
+      spellCheck={false}
+      autoComplete="off"
+      {...props}
+    />
+  );
+}
+
+/** The selector of a filter. It commits on Enter or blur, so that no partial selector is sent. */
 export function SelectorField({
   label,
   value,
@@ -17,18 +30,14 @@ export function SelectorField({
     setTyping(undefined);
   };
   return (
-    <TextInput
+    <SelectorInput
       aria-label={label}
-      className="muster-mono services-selector"
-      placeholder="version=2.1, !tag.canary"
       value={typing ?? value}
       onChange={(_, next) => setTyping(next)}
       onBlur={finish}
       onKeyDown={(event) => {
         if (event.key === "Enter") finish();
       }}
-      spellCheck={false}
-      autoComplete="off"
     />
   );
 }

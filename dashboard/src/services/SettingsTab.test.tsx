@@ -23,10 +23,10 @@ const stored = {
 };
 
 /** Enters a value and clicks Save. Returns the bodies of the writes, which the server rejects. */
-async function save(value: string) {
+async function save(value: string, label = /Fail over below/, settings = stored) {
   const sent: unknown[] = [];
   vi.stubGlobal("fetch", async (request: Request) => {
-    if (request.method === "GET") return Response.json(stored);
+    if (request.method === "GET") return Response.json(settings);
     sent.push(await request.json());
     return Response.json({ code: "limit-exceeded", detail: "Too many." }, { status: 400 });
   });
@@ -35,7 +35,7 @@ async function save(value: string) {
       <SettingsTab name={{ namespace: "shop", service: "cart" }} />
     </QueryClientProvider>,
   );
-  fireEvent.change(await screen.findByDisplayValue("3", {}, WAIT), { target: { value } });
+  fireEvent.change(await screen.findByLabelText(label, {}, WAIT), { target: { value } });
   fireEvent.click(screen.getByText("Save"));
   return sent;
 }
@@ -52,4 +52,11 @@ test("sends a failover limit of 0, and keeps it if the server refuses", async ()
   expect(sent).toMatchObject([{ failoverBelow: 0 }]);
   expect(sent[0]).not.toHaveProperty("protectionThreshold");
   expect(screen.getByLabelText(/Fail over below/)).toHaveProperty("value", "0");
+});
+
+test("a threshold of 50 restores the default, and no rounded setting is sent with it", async () => {
+  const changed = { ...stored, protectionThreshold: 1, protectionMaxSeconds: 100 };
+  const sent = await save("50", /Protection threshold/, changed);
+  await screen.findByText(/Too many/, {}, WAIT);
+  expect(sent).toEqual([{ protectionThreshold: null }]);
 });

@@ -1,6 +1,6 @@
 import { Button, Form, FormGroup, TextArea, TextInput } from "@patternfly/react-core";
 import { useState } from "react";
-import { call } from "../api/http";
+import { call, type Schemas } from "../api/http";
 import { ConfirmByName } from "../ui/ConfirmByName";
 import { Hint } from "../ui/Hint";
 import { Loaded } from "../ui/Loaded";
@@ -9,6 +9,8 @@ import { SERVICE, useCanOnService, useSaveSettings, useSettings, type Settings }
 import type { ServiceName } from "../api/instances";
 import { SaveBar, useDraft } from "./draft";
 import { readMetadata, writeMetadata } from "./metadata";
+
+const DEFAULT_PERCENT = 50;
 
 /** Edits a service's owner, metadata and protection settings. */
 export function SettingsTab({ name }: { name: ServiceName }) {
@@ -38,6 +40,25 @@ function fieldsOf(settings: Settings): Fields {
   };
 }
 
+/**
+ * Returns the settings that differ from the stored ones. The others are left out, because the form
+ * rounds some of them and cannot tell a default threshold from a chosen one.
+ */
+function changesOf(fields: Fields, stored: Fields): Schemas["ServiceBody"] {
+  const ifChanged = <T,>(field: keyof Fields, value: T) =>
+    fields[field] === stored[field] ? undefined : value;
+  const percent = Number(fields.percent);
+  return {
+    owner: ifChanged("owner", fields.owner),
+    description: ifChanged("description", fields.description),
+    metadata: ifChanged("metadata", readMetadata(fields.metadata)),
+    // Null restores the default. A threshold of 0.5 would also apply to one or two failures.
+    protectionThreshold: ifChanged("percent", percent === DEFAULT_PERCENT ? null : percent / 100),
+    protectionMaxSeconds: ifChanged("minutes", Math.round(60 * Number(fields.minutes))),
+    failoverBelow: ifChanged("failoverBelow", Number(fields.failoverBelow)),
+  };
+}
+
 function SettingsForm({ name, stored }: { name: ServiceName; stored: Settings }) {
   const draft = useDraft(fieldsOf(stored), stored.revision);
   const saving = useSaveSettings(name, SERVICE);
@@ -50,22 +71,7 @@ function SettingsForm({ name, stored }: { name: ServiceName; stored: Settings })
   const isFailoverValid = /^\d+$/.test(fields.failoverBelow);
   const save = () =>
     saving.mutate(
-      {
-        body: {
-          owner: fields.owner,
-          description: fields.description,
-          metadata: readMetadata(fields.metadata),
-          // A threshold that is sent also applies to one or two failures, unlike the default.
-          ...(Number(fields.percent) !== 50 && {
-            protectionThreshold: Number(fields.percent) / 100,
-          }),
-          protectionMaxSeconds: Math.round(60 * Number(fields.minutes)),
-          failoverBelow: Number(fields.failoverBelow),
-          // The PUT replaces all settings, so omitting the weights would reset them.
-          weights: stored.weights,
-        },
-        ifRevision: draft.revision,
-      },
+      { body: changesOf(fields, fieldsOf(stored)), ifRevision: draft.revision },
       {
         onSuccess: () => {
           draft.discard();

@@ -3,7 +3,7 @@ import TimesIcon from "@patternfly/react-icons/dist/esm/icons/times-icon";
 import { Table, Tbody, Td, Th, Thead, Tr } from "@patternfly/react-table";
 import { formatCount, formatNumber } from "../ui/numbers";
 import type { Weight } from "./api";
-import { SelectorField } from "./SelectorField";
+import { SelectorInput } from "./SelectorField";
 import type { Traffic } from "./traffic";
 
 /** Lists the selectors with their weights and the resulting traffic. */
@@ -36,10 +36,10 @@ export function WeightTable({
             <Tr key={index}>
               <Td dataLabel="Selector">
                 {onChange ? (
-                  <SelectorField
-                    label={`Selector ${index + 1}`}
+                  <SelectorInput
+                    aria-label={`Selector ${index + 1}`}
                     value={where}
-                    onChange={(next) => change(index, { where: next })}
+                    onChange={(_, next) => change(index, { where: next })}
                   />
                 ) : (
                   <code>{where}</code>

@@ -3,6 +3,7 @@ import BalanceIcon from "@patternfly/react-icons/dist/esm/icons/balance-scale-ic
 import { Loaded } from "../ui/Loaded";
 import { notify } from "../ui/notices";
 import { EmptyHelp, inCommand } from "../ui/EmptyHelp";
+import { useDebounced } from "../ui/useDebounced";
 import {
   SERVICE,
   useCanOnService,
@@ -19,6 +20,7 @@ import { countFirstMatches, distinct, isListed, trafficFractions, type Traffic }
 import { WeightTable } from "./WeightTable";
 
 const WEIGHTS_MAX = 16;
+const DEBOUNCE_MILLIS = 300;
 
 /** Edits the weight overrides that shift traffic for canary and blue-green deployments. */
 export function Weights({ name }: { name: ServiceName }) {
@@ -48,7 +50,7 @@ function Editor({
   const saving = useSaveSettings(name, `${SERVICE}/weights`);
   const canWrite = useCanOnService("write", name);
   const weights = draft.value;
-  const traffic = useTraffic(name, weights, stored.weights, instances);
+  const traffic = useTraffic(name, useSettledSelectors(weights), stored.weights, instances);
   const versions = distinct(instances, ({ version }) => version ?? []);
 
   if (weights.length === 0 && !draft.edited) {
@@ -110,7 +112,7 @@ function Editor({
       <SaveBar
         draft={draft}
         saving={saving}
-        disabled={weights.some(({ where }) => where === "") || traffic.problems.some(Boolean)}
+        disabled={weights.some(({ where }) => where.trim() === "")}
         onSave={() =>
           saving.mutate(
             { body: { weights: [...weights] }, ifRevision: draft.revision },
@@ -125,6 +127,13 @@ function Editor({
       />
     </div>
   );
+}
+
+/** Returns the rules with the selectors as they were when the user last paused in typing. */
+function useSettledSelectors(weights: readonly Weight[]): Weight[] {
+  const typed = weights.map(({ where }) => where.trim()).join("\n");
+  const settled = useDebounced(typed, DEBOUNCE_MILLIS).split("\n");
+  return weights.map((rule, index) => ({ ...rule, where: settled[index] ?? "" }));
 }
 
 /** Quotes a selector value unless it is a plain word. */

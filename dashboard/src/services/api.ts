@@ -59,7 +59,7 @@ export function useSettings(name: ServiceName) {
 }
 
 interface Change {
-  readonly body: Schemas["ServiceBody"] & Schemas["Weights"];
+  readonly body: Schemas["ServiceBody"];
   readonly ifRevision: number;
 }
 

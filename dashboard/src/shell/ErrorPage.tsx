@@ -7,7 +7,7 @@ import {
 } from "@patternfly/react-core";
 import { useState } from "react";
 import { Link, useRouteError } from "react-router";
-import { isChunkLoadError } from "./chunkErrors";
+import { isChunkLoadError } from "../ui/chunkErrors";
 import { mayReload, Reload } from "./Reload";
 
 /** Shows "not found" or a page's error. */

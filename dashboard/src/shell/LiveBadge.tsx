@@ -1,5 +1,6 @@
 import { Label } from "@patternfly/react-core";
 import { useSyncExternalStore } from "react";
+import { hasNoGrants, useMe } from "../api/me";
 import { useLiveStream } from "../ui/live";
 
 /** Shows whether the page is receiving live updates, and if not, since when. */
@@ -9,9 +10,12 @@ export function LiveBadge() {
     (listener) => stream.subscribe({ liveness: listener }),
     () => stream.liveness,
   );
+  const me = useMe().data;
   return (
     <span role="status">
-      {liveness.live ? (
+      {hasNoGrants(me) ? (
+        <Label>No rights</Label>
+      ) : liveness.live ? (
         <Label color="green" variant="outline">
           Live
         </Label>

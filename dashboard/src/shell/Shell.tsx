@@ -17,8 +17,9 @@ import SearchIcon from "@patternfly/react-icons/dist/esm/icons/search-icon";
 import SunIcon from "@patternfly/react-icons/dist/esm/icons/sun-icon";
 import { lazy, Suspense, useEffect, useLayoutEffect, useState, useSyncExternalStore } from "react";
 import { Link, Outlet, useLocation } from "react-router";
-import { useMe } from "../api/me";
+import { hasNoGrants, useMe } from "../api/me";
 import { useIsUnknownNamespace } from "../api/namespaces";
+import { Deferred } from "../ui/Deferred";
 import { Notices } from "../ui/notices";
 import { PendingBar } from "../ui/pending/PendingBar";
 import { PENDING } from "../ui/pending/store";
@@ -29,6 +30,7 @@ import { LiveBadge } from "./LiveBadge";
 import { Menu } from "./Menu";
 import { NamespacePicker } from "./NamespacePicker";
 import { NoNamespace } from "./NoNamespace";
+import { NoRights } from "./NoRights";
 import { namespaceOf } from "./navigation";
 import { isDark, THEME, toggleTheme } from "./theme";
 import { UserMenu } from "./UserMenu";
@@ -67,6 +69,8 @@ function Frame() {
   const isUnknown = useIsUnknownNamespace()(requested);
   const namespace = isUnknown ? "" : requested;
   const [isPaletteOpen, setPaletteOpen] = useState(false);
+  const closePalette = () => setPaletteOpen(false);
+  const me = useMe().data;
 
   useEffect(() => {
     if (namespace !== "") NAMESPACE.set(namespace);
@@ -125,11 +129,19 @@ function Frame() {
       isContentFilled
     >
       <Suspense>
-        {isUnknown && pathname.startsWith("/ns/") ? <NoNamespace name={requested} /> : <Outlet />}
+        {hasNoGrants(me) ? (
+          <NoRights />
+        ) : isUnknown && pathname.startsWith("/ns/") ? (
+          <NoNamespace name={requested} />
+        ) : (
+          <Outlet />
+        )}
       </Suspense>
-      <Suspense>
-        {isPaletteOpen && <Palette namespace={namespace} onClose={() => setPaletteOpen(false)} />}
-      </Suspense>
+      {isPaletteOpen && (
+        <Deferred onClose={closePalette}>
+          <Palette namespace={namespace} onClose={closePalette} />
+        </Deferred>
+      )}
       <PendingBar />
       <Notices />
     </Page>

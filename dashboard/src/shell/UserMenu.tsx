@@ -1,9 +1,10 @@
 import { Button, Popover } from "@patternfly/react-core";
 import UserIcon from "@patternfly/react-icons/dist/esm/icons/user-icon";
 import { useMutation, useQueryClient } from "@tanstack/react-query";
-import { lazy, Suspense, useEffect, useState } from "react";
+import { lazy, useEffect, useState } from "react";
 import { signOut, useMe, useSignedIn } from "../api/me";
 import { AuthorField } from "../ui/AuthorField";
+import { Deferred } from "../ui/Deferred";
 import { notify } from "../ui/notices";
 import { PENDING } from "../ui/pending/store";
 import { AUTHOR, useStored } from "../ui/stored";
@@ -85,9 +86,9 @@ export function UserMenu() {
         </Button>
       </Popover>
       {changing && (
-        <Suspense>
+        <Deferred onClose={() => setChanging(false)}>
           <ChangePassword name={name} onClose={() => setChanging(false)} />
-        </Suspense>
+        </Deferred>
       )}
     </>
   );

@@ -57,7 +57,7 @@ export function TreeView({
     .join("\n");
   useEffect(() => {
     for (const path of pathsToLoad.split("\n")) {
-      // A failed page is retried only by a click.
+      // A failed page is retried only by a click, or when the server is back.
       if (path !== "" && !tree.folders.get(path)?.problem) void folders.loadMore(path);
     }
     // Runs again after each page, because the end of the list may still be visible.

@@ -67,6 +67,7 @@ export function useFolders(): [TreeState, Folders] {
     const unsubscribe = stream.subscribe({
       changes: (events) => folders.applyEvents(events),
       reset: () => folders.reset(),
+      liveness: ({ live }) => live && folders.retry(),
     });
     return () => {
       unsubscribe();

@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, expect, test, vi } from "vitest";
-import type { Schemas } from "../api/http";
+import { ApiProblem, type Schemas } from "../api/http";
 import { Folders } from "./folders";
 import { rowsOf } from "./rows";
 
@@ -66,4 +66,24 @@ test("removes a deleted child, and ignores one beyond the loaded pages", async (
 test("shows the selected node before its siblings are loaded", () => {
   expect(rowNames("/n")).toEqual(["b", "d", "f", "h", "j", "l", "…", "n"]);
   expect(rowNames("/d")).toEqual(["b", "d", "f", "h", "j", "l", "…"]);
+});
+
+test.each(["retry", "reset"] as const)(
+  "%s loads a folder that failed in an outage",
+  async (how) => {
+    const unreachable = new ApiProblem(0, "unreachable", "");
+    folders = new Folders(vi.fn(load).mockRejectedValueOnce(unreachable));
+    await folders.loadMore("/");
+    expect(folders.snapshot().folders.get("/")?.problem).toBe(unreachable);
+    folders[how]();
+    await vi.advanceTimersByTimeAsync(1_000);
+    expect(rowNames()).toEqual(["b", "d", "f", "…"]);
+    expect(folders.snapshot().folders.get("/")?.problem).toBeUndefined();
+  },
+);
+
+test("a retry leaves the loaded folders alone", async () => {
+  folders.retry();
+  await vi.advanceTimersByTimeAsync(1_000);
+  expect(cursors).toEqual([]);
 });

@@ -110,15 +110,27 @@ export class Folders {
 
   /** Reloads every page after events were missed. */
   reset(): void {
-    for (const [path, { pages }] of this.state.folders) {
-      for (const page of pages) this.markStale(path, page.end);
-    }
-    this.scheduleRefresh();
+    this.reload(() => true);
+  }
+
+  /** Reloads the folders that failed to load, as they do during an outage. */
+  retry(): void {
+    this.reload(({ problem }) => problem !== undefined);
   }
 
   stop(): void {
     clearTimeout(this.timer);
     this.timer = undefined;
+  }
+
+  private reload(isSelected: (folder: Folder) => boolean): void {
+    for (const [path, folder] of this.state.folders) {
+      if (!isSelected(folder)) continue;
+      // This name belongs to the first page, even if that has never been loaded.
+      this.markStale(path, "");
+      for (const page of folder.pages) this.markStale(path, page.end);
+    }
+    this.scheduleRefresh();
   }
 
   private markStale(path: string, name: string): void {

@@ -1,15 +1,23 @@
 import { Label } from "@patternfly/react-core";
 import type { Webhook } from "./api";
 
-/** Shows whether a webhook is failing or disabled, and its pending and dropped events. */
+/** Shows whether a webhook is failing or disabled, and its pending, failed and dropped events. */
 export function WebhookStatus({ webhook }: { webhook: Webhook }) {
-  const { error, disabled, pending, dropped } = webhook;
-  const problem = disabled ? "disabled" : "failing";
+  const { error, disabled, pending, failed, dropped } = webhook;
   return (
     <>
-      <Label isCompact color={error === undefined ? "grey" : "red"}>
-        {error === undefined ? "no errors" : problem}
-      </Label>{" "}
+      {error !== undefined ? (
+        <Label isCompact color="red">
+          {disabled ? "disabled" : "failing"}
+        </Label>
+      ) : (
+        failed + dropped === 0 && <Label isCompact>no errors</Label>
+      )}{" "}
+      {failed > 0 && (
+        <Label isCompact color="red">
+          {failed} failed
+        </Label>
+      )}{" "}
       {pending > 0 && (
         <Label isCompact color="blue">
           {pending} pending

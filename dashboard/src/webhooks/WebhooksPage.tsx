@@ -110,7 +110,7 @@ function WebhookTable({
             <Td dataLabel="Status" modifier="breakWord">
               <div>
                 <WebhookStatus webhook={webhook} />
-                <div className="muster-subtle">{webhook.error}</div>
+                <div className="muster-subtle">{webhook.error ?? webhook.failure}</div>
               </div>
             </Td>
             <Td isActionCell>

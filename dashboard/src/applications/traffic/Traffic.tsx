@@ -1,6 +1,7 @@
 import { Alert, Skeleton } from "@patternfly/react-core";
-import { lazy, Suspense } from "react";
+import { lazy } from "react";
 import { useProblems } from "../../api/problems";
+import { Deferred } from "../../ui/Deferred";
 import { ProblemAlert } from "../../ui/Loaded";
 import { useTraffic } from "../api";
 import { ServerText } from "../../ui/ServerText";
@@ -20,9 +21,9 @@ export function Traffic(props: Props) {
   return (
     <>
       <FailingRequests {...props} />
-      <Suspense fallback={<Skeleton height="17rem" screenreaderText="Loading the chart" />}>
+      <Deferred fallback={<Skeleton height="17rem" screenreaderText="Loading the chart" />}>
         <TrafficChart {...props} traffic={data} />
-      </Suspense>
+      </Deferred>
     </>
   );
 }

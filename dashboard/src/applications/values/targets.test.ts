@@ -33,7 +33,7 @@ function usage(item: string, users: readonly string[]): Keys {
 
 test.each([
   ["cart-prod.yml", ["cart:prod"], false],
-  ["cart.yml", ["cart:prod"], false],
+  ["cart.yml", ["cart:prod"], true],
   ["cart.yml", ["cart:prod", "cart:staging"], true],
   ["cart.yml", [], true],
   ["cart-prod.yml", ["cart:prod", "billing"], true],
@@ -42,10 +42,31 @@ test.each([
   expect(originOf(cell(item), usage(item, users))?.isShared).toBe(isShared);
 });
 
+/** Like {@link cell} for the base file, with a definition that has a condition. */
+function conditional(definition: { document: string } | { writtenKey: string }): Cell {
+  const base = cell("cart.yml");
+  for (const property of base.configuration.properties) Object.assign(property, definition);
+  return base;
+}
+
+test.each([
+  [{ document: "prod" }, "prod", false],
+  [{ writtenKey: "%prod.port" }, "prod", false],
+  [{ document: "!dev" }, "prod", true],
+  [{ writtenKey: "%prod,qa.port" }, "prod", true],
+  // The application activates dev by itself.
+  [{ document: "dev" }, "", true],
+])("the base file's definition with %j is shared in the column '%s': %s", (...row) => {
+  const [definition, profile, isShared] = row;
+  const users = usage("cart.yml", [`cart:${profile}`]);
+  expect(originOf({ ...conditional(definition), profile }, users)?.isShared).toBe(isShared);
+});
+
 test("the base file counts as shared if the key search is incomplete", () => {
+  const own = conditional({ document: "prod" });
   const truncated = { ...usage("cart.yml", ["cart:prod"]), truncated: true };
-  expect(originOf(cell("cart.yml"), truncated)?.isShared).toBe(true);
-  expect(originOf(cell("cart.yml"), undefined)?.isShared).toBe(true);
+  expect(originOf(own, truncated)?.isShared).toBe(true);
+  expect(originOf(own, undefined)?.isShared).toBe(true);
 });
 
 test("an override goes to the profile's own item, which is created if necessary", () => {
@@ -66,8 +87,8 @@ test("an edit names the document of its definition, or of its profile", () => {
 });
 
 test("a new default does not go into a conditional document", () => {
-  const conditional = { ...cell("cart.yml", { why: "profile !prod" }), profile: "", key: "new" };
-  expect(overrideOf(conditional)).toMatchObject({ item: "cart/application.yml" });
+  const negated = { ...cell("cart.yml", { why: "profile !prod" }), profile: "", key: "new" };
+  expect(overrideOf(negated)).toMatchObject({ item: "cart/application.yml" });
 });
 
 test("no override is offered that would leak a secret, truncate a list or be shadowed", () => {

@@ -1,3 +1,4 @@
+import { isListElement } from "../../ui/pending/store";
 import type { Configuration, Keys } from "./api";
 
 /** A place where a property can be written. */
@@ -28,7 +29,6 @@ export interface Cell {
 
 const EDITABLE = /\.(properties|ya?ml|json)$/i;
 const UNCONDITIONAL = "*";
-const LIST_ELEMENT = /\[\d+]/;
 
 /** Whether the item is the application's own file for exactly this profile. */
 function isNamedFor(item: string, app: string, profile: string): boolean {
@@ -72,10 +72,13 @@ export function originOf(
   const alsoChanges = users.filter(
     (each) => each.app !== app || (profile !== "" && each.profile !== profile),
   );
-  // A definition in the base file is unshared only if a complete search found exactly one user.
-  const isOwn =
-    isNamedFor(item, app, profile) ||
-    (isNamedFor(item, app, "") && usage?.truncated === false && users.length === 1);
+  // The base file applies to every profile, also to one that no search knows. So its definition must
+  // name exactly this profile, and have no other user.
+  const namedProfile = /^%([^.]+)\./.exec(writtenKey)?.[1] ?? document;
+  const isOwn = isNamedFor(item, app, "")
+    ? namedProfile === (profile || UNCONDITIONAL) &&
+      (profile === "" || (usage?.truncated === false && users.length === 1))
+    : isNamedFor(item, app, profile);
   return {
     kind: "origin",
     item,
@@ -111,7 +114,7 @@ export function overrideOf(cell: Cell, mayPublish: (item: string) => boolean): T
   const originItem = properties.find((each) => each.key === key)?.item;
   const origin = layers.find(({ item }) => item === originItem);
   if (origin?.secret) return "An override would store the secret in plain text.";
-  if (LIST_ELEMENT.test(key)) return "Overriding one element would replace the whole list.";
+  if (isListElement(key)) return "Overriding one element would replace the whole list.";
   const originProfile = /^profile (.+)/.exec(origin?.why ?? "")?.[1] ?? profile;
   if (originProfile !== profile && originItem?.includes(`-${originProfile}.`)) {
     return `The active profile ${originProfile} can take precedence over an override.`;

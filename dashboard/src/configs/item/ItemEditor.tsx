@@ -6,7 +6,8 @@ import {
   FormSelectOption,
   Label,
 } from "@patternfly/react-core";
-import { lazy, Suspense, useEffect, useRef, useState } from "react";
+import { lazy, useEffect, useRef, useState } from "react";
+import { Deferred } from "../../ui/Deferred";
 import { Code } from "../../ui/code/Code";
 import type { CodeHandle } from "../../ui/code/CodeEditor";
 import { formatBytes, formatCount, formatList } from "../../ui/numbers";
@@ -183,7 +184,7 @@ export function ItemEditor({
       </div>
       <Problems problems={problems} onPick={(position) => editor.current?.reveal(position)} />
       {draft && merging && (
-        <Suspense>
+        <Deferred onClose={() => setMerging(undefined)}>
           <MergeDialog
             theirs={merging}
             theirRelease={newest}
@@ -196,7 +197,7 @@ export function ItemEditor({
             }}
             onClose={() => setMerging(undefined)}
           />
-        </Suspense>
+        </Deferred>
       )}
     </div>
   );

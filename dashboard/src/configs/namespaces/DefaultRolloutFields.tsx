@@ -43,10 +43,14 @@ export function draftOf({ steps, bake = "", metric, requests }: Rollout = NO_CAN
   };
 }
 
+function isEmpty(draft: Draft): boolean {
+  return FIELDS.every(([field]) => draft[field].trim() === "");
+}
+
 /** Returns the setting, which keeps the options that the form lacks. An empty form removes it. */
 export function rolloutOf(draft: Draft, before: Rollout | undefined): Rollout {
   const { steps, bake, url, query, max, requests } = draft;
-  if (FIELDS.every(([field]) => draft[field].trim() === "")) return NO_CANARY;
+  if (isEmpty(draft)) return NO_CANARY;
   // A missing or malformed limit is sent as null, which the server rejects.
   const metric = { url: url.trim(), query, max: max.trim() === "" ? NaN : Number(max) };
   return {
@@ -84,10 +88,12 @@ export function DefaultRolloutFields({
           {hint && <Hint>{hint}</Hint>}
         </FormGroup>
       ))}
-      <RequestsField
-        value={draft.requests}
-        onChange={(requests) => onChange({ ...draft, requests })}
-      />
+      {!isEmpty(draft) && (
+        <RequestsField
+          value={draft.requests}
+          onChange={(requests) => onChange({ ...draft, requests })}
+        />
+      )}
     </FormFieldGroup>
   );
 }

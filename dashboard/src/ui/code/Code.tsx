@@ -1,5 +1,6 @@
 import { Skeleton } from "@patternfly/react-core";
-import { lazy, Suspense, type ComponentProps } from "react";
+import { lazy, type ComponentProps } from "react";
+import { Deferred } from "../Deferred";
 
 const loadDiff = () => import("./DiffView");
 const Editor = lazy(async () => {
@@ -13,17 +14,17 @@ const Diff = lazy(loadDiff);
 /** {@link Editor}, loaded when it is first shown: CodeMirror is heavy. */
 export function Code(props: ComponentProps<typeof Editor>) {
   return (
-    <Suspense fallback={<Skeleton height="12rem" screenreaderText="Loading" />}>
+    <Deferred fallback={<Skeleton height="12rem" screenreaderText="Loading" />}>
       <Editor {...props} />
-    </Suspense>
+    </Deferred>
   );
 }
 
 /** {@link Diff}, loaded when it is first shown. */
 export function CodeDiff(props: ComponentProps<typeof Diff>) {
   return (
-    <Suspense fallback={<Skeleton height="12rem" screenreaderText="Loading" />}>
+    <Deferred fallback={<Skeleton height="12rem" screenreaderText="Loading" />}>
       <Diff {...props} />
-    </Suspense>
+    </Deferred>
   );
 }

@@ -1,7 +1,8 @@
 import { Button } from "@patternfly/react-core";
-import { lazy, Suspense, useEffect, useSyncExternalStore } from "react";
+import { lazy, useEffect, useSyncExternalStore } from "react";
 import { Link, useLocation } from "react-router";
 import { itemAddress } from "../addresses";
+import { Deferred } from "../Deferred";
 import { formatNumber } from "../numbers";
 import "./pending.css";
 import { PENDING, type PendingChange } from "./store";
@@ -29,7 +30,11 @@ export function PendingBar() {
       {changes.map((change) => (
         <Summary key={change.namespace} change={change} />
       ))}
-      <Suspense>{reviewed && <PendingDialog change={reviewed} />}</Suspense>
+      {reviewed && (
+        <Deferred onClose={() => PENDING.review(undefined)}>
+          <PendingDialog change={reviewed} />
+        </Deferred>
+      )}
     </section>
   );
 }

@@ -7,7 +7,7 @@ import type { Transfer } from "../plan/api";
 import { NO_CANARY } from "../plan/canary";
 import { PlanModal } from "../plan/PlanModal";
 import { publishOperation, singleFileOf } from "./api";
-import { hasText, isOutdated, PENDING, type Draft, type PendingChange } from "./store";
+import { conflictsOf, hasText, isOutdated, PENDING, type Draft, type PendingChange } from "./store";
 
 const close = () => PENDING.review(undefined);
 
@@ -118,12 +118,27 @@ function Outdated({
   draft: Draft;
   revision: number;
 }) {
-  const { item, base } = draft;
-  const rebase = () =>
-    PENDING.update(
-      { namespace, name: item },
-      { base: { ...base, revision }, valuesRevision: revision },
+  const { item, base, values } = draft;
+  const id = { namespace, name: item };
+  const conflicts = conflictsOf(draft, revision);
+  if (conflicts.length > 0) {
+    const discard = () =>
+      PENDING.update(id, { values: values.filter((edit) => !conflicts.includes(edit)) });
+    return (
+      <Alert
+        isInline
+        component="p"
+        variant="danger"
+        title={`${item} has changed since you edited it`}
+        actionLinks={<AlertActionLink onClick={discard}>Discard these edits</AlertActionLink>}
+      >
+        The elements of a list may have moved. Edit {formatList(conflicts.map(({ key }) => key))}{" "}
+        again on the latest release.
+      </Alert>
     );
+  }
+  const rebase = () =>
+    PENDING.update(id, { base: { ...base, revision }, valuesRevision: revision });
   return (
     <Alert
       isInline

@@ -11,12 +11,17 @@ import { hasText, PENDING, type Draft, type PendingChange, type TextDraft } from
 
 const REQUESTS = "namespaces/{namespace}/change-requests";
 
+/** Whether a draft creates a file that has nothing but its values. */
+function startsEmpty({ base, text, fields }: Draft): boolean {
+  return base.revision === 0 && text === undefined && fields?.contentBase64 === undefined;
+}
+
 function proposalOf(draft: Draft, rollout: Schemas["PlannedRollout"]): ProposedChange {
   const { item, base, text, contentType, values, fields } = draft;
   const change = { ...fields, item, rollout };
   if (text !== undefined) {
     Object.assign(change, { contentType, content: encode(text, base.lineBreak) });
-  } else if (base.revision === 0 && fields?.contentBase64 === undefined) {
+  } else if (startsEmpty(draft)) {
     change.content = item.endsWith(".json") ? "{}\n" : "";
   }
   if (values.length > 0) {
@@ -31,7 +36,7 @@ function proposalOf(draft: Draft, rollout: Schemas["PlannedRollout"]): ProposedC
 
 /** Plans the change against the current items. Each step's `base` reveals an outdated draft. */
 async function dryRun(
-  { namespace, drafts }: PendingChange,
+  { namespace, drafts }: Pick<PendingChange, "namespace" | "drafts">,
   rollout: Schemas["PlannedRollout"],
 ): Promise<Omit<Preview, "apply">> {
   const changes = drafts.map((draft) => proposalOf(draft, rollout));
@@ -43,6 +48,15 @@ async function dryRun(
     });
     return formWith("steps", data);
   }, transferIn);
+  // If a file that was to be created exists by now, its values belong in that file, not an empty one.
+  const rebased = drafts.map((draft) => {
+    const revision =
+      startsEmpty(draft) && result.steps.find(({ name }) => name === draft.item)?.base;
+    return revision ? { ...draft, base: { ...draft.base, revision } } : draft;
+  });
+  if (rebased.some((draft) => !drafts.includes(draft))) {
+    return dryRun({ namespace, drafts: rebased }, rollout);
+  }
   return { transfer: result, verdict };
 }
 

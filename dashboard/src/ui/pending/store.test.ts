@@ -1,6 +1,6 @@
 import { afterEach, expect, test } from "vitest";
 import { NO_CONTENT, type Content } from "./content";
-import { isOutdated, PendingChanges, type ValueEdit } from "./store";
+import { conflictsOf, isOutdated, PendingChanges, type ValueEdit } from "./store";
 
 const YAML = "application/yaml";
 const A = { namespace: "shop", name: "a.yaml" };
@@ -121,4 +121,14 @@ test("an edit that is made during a publish remains pending", () => {
   pending.writeValue(DB, 7, edit("", "3"), false);
   for (const change of submitted) pending.discardSubmitted(change);
   expect(pending.get("shop")).toMatchObject({ drafts: [{ item: DB.name }] });
+});
+
+test("only the edit of a list's element conflicts with a newer release", () => {
+  const port = { ...edit("prod", "81"), key: "servers[1].port" };
+  pending.writeValue(A, 8, edit("", "2"), false);
+  pending.writeValue(A, 7, port, false);
+  const conflicts = (revision: number) =>
+    pending.get("shop")?.drafts.flatMap((draft) => conflictsOf(draft, revision));
+  expect(conflicts(7)).toEqual([]);
+  expect(conflicts(8)).toEqual([port]);
 });

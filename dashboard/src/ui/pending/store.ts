@@ -30,7 +30,7 @@ export interface Draft {
   readonly contentType?: string;
   /** These apply on top of the text. */
   readonly values: readonly ValueEdit[];
-  /** The item's revision at the first edit of a value. A merge of the text does not advance it. */
+  /** The oldest revision on which a value was edited. A merge of the text does not advance it. */
   readonly valuesRevision?: number;
   /** The other fields of the change, such as a deletion or labels. */
   readonly fields?: Omit<Schemas["ProposedChange"], "item">;
@@ -75,6 +75,11 @@ export function isSameCell(one: CellId, other: CellId): boolean {
   return one.app === other.app && one.profile === other.profile && one.key === other.key;
 }
 
+/** Whether a key depends on a position in a list, as `servers[1].port` does. */
+export function isListElement(key: string): boolean {
+  return /\[\d+]/.test(key);
+}
+
 function isEmpty({ text, values, fields }: Draft): boolean {
   return text === undefined && values.length === 0 && fields === undefined;
 }
@@ -86,6 +91,14 @@ function editsOf({ item, text, contentType, values, fields }: Draft): string {
 /** Returns whether one of the draft's edits was made before the item got this revision. */
 export function isOutdated({ base, values, valuesRevision }: Draft, revision: number): boolean {
   return base.revision !== revision || (values.length > 0 && valuesRevision !== revision);
+}
+
+/**
+ * Returns the edits that cannot be kept for an item's newer revision. An element may have been added
+ * to their list, so that their keys belong to other elements now.
+ */
+export function conflictsOf({ values, valuesRevision }: Draft, revision: number): ValueEdit[] {
+  return valuesRevision === revision ? [] : values.filter(({ key }) => isListElement(key));
 }
 
 /**
@@ -162,7 +175,9 @@ export class PendingChanges {
       ...before,
       ...(before?.fields?.delete && { fields: undefined }),
       values: [...(others ?? []), edit],
-      valuesRevision: others?.length ? before?.valuesRevision : revision,
+      valuesRevision: others?.length
+        ? Math.min(before?.valuesRevision ?? revision, revision)
+        : revision,
       mayStore: !isSecret && before?.mayStore !== false,
     });
   }

@@ -1,4 +1,5 @@
 import { useLocation, useNavigate } from "react-router";
+import { ApiProblem } from "../../api/http";
 import { applicationAddress, requestAddress, rolloutAddress } from "../addresses";
 import { useRequestWrites } from "../changeRequests";
 import { notify } from "../notices";
@@ -35,7 +36,9 @@ export function useApply(namespace: string, onApplied: () => Promise<void>) {
       } catch (problem) {
         // The request holds the change now, so repeating the whole operation would open another.
         const reason = problem instanceof Error ? problem.message : String(problem);
-        notify(`Saved as change request ${number}, but could not publish it`, "danger", [reason]);
+        const isUnknown = problem instanceof ApiProblem && problem.status === 0;
+        const outcome = isUnknown ? "may not have published it" : "could not publish it";
+        notify(`Saved as change request ${number}, but ${outcome}`, "danger", [reason]);
         return requestAddress(namespace, number);
       }
     }
