@@ -61,7 +61,7 @@ function sshFields(port: number): Entries {
   const blob = Buffer.concat([Buffer.from("\0\0\0\x0bssh-ed25519\0\0\0\x20"), raw]);
   return {
     "Repository URL": `ssh://git@127.0.0.1:${port}/a.git`,
-    "SSH private key": privateKey.export({ type: "pkcs8", format: "pem" }).toString(),
+    "SSH private key": privateKey.export({ type: "pkcs8", format: "pem" }),
     "Host keys": `[127.0.0.1]:${port} ssh-ed25519 ${blob.toString("base64")}`,
   };
 }
@@ -262,7 +262,7 @@ export const editors = ({ port }: Peer): readonly Editor[] => [
       [{ write: true, read: false }, { grants: [{ verbs: ["write"] }] }],
       [
         ticking("reveal", "publish", "approve", "register", "lock", "admin"),
-        { grants: [{ verbs: expect.arrayContaining(["read", "reveal", "publish", "approve", "register", "lock", "admin"]) }] },
+        { grants: [{ verbs: expect.arrayContaining(["read", "reveal", "publish", "approve", "register", "lock", "admin"]) as unknown }] },
       ],
     ],
   },

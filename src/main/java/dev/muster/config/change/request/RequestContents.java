@@ -151,13 +151,14 @@ final class RequestContents {
     Map<String, Item> stored =
         request.items().stream().collect(Collectors.toMap(Item::name, item -> item));
     return stored.size() == plan.steps().size()
-        && plan.steps().stream().allMatch(step -> {
-          Item own = itemOf(step, bases);
-          Item other = stored.get(own.name());
-          return other != null
-              && own.attributes().equals(other.attributes())
-              && plaintext(plan, own).equals(plaintext(plan, other));
-        });
+        && plan.steps().stream()
+            .allMatch(step -> {
+              Item own = itemOf(step, bases);
+              Item other = stored.get(own.name());
+              return other != null
+                  && own.attributes().equals(other.attributes())
+                  && plaintext(plan, own).equals(plaintext(plan, other));
+            });
   }
 
   private Bytes plaintext(Plan plan, Item item) {
