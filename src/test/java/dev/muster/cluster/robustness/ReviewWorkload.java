@@ -46,7 +46,8 @@ final class ReviewWorkload extends RoundWorkload {
   private void publishOneOfTwo(String item) throws UnknownOutcome {
     String changes = change(item, "") + "," + change(item + "-too", "");
     long first = create(changes);
-    long second = create(changes);
+    // Without another message, this would be a repetition of the first.
+    long second = create(changes, "again");
     assertEquals(first + 1, second, "a request was created twice");
     String tomorrow = "publish&at=" + Instant.now().plus(Duration.ofDays(1));
     assertRejected(first, "approve&version=1&author=ann", "own-change-request");
@@ -127,9 +128,14 @@ final class ReviewWorkload extends RoundWorkload {
 
   /** Creates a request as ann, and returns its number. */
   private long create(String changes) throws UnknownOutcome {
+    return create(changes, "");
+  }
+
+  private long create(String changes, String message) throws UnknownOutcome {
+    String query = "?author=ann" + (message.isEmpty() ? "" : "&message=" + message);
     String body = "{\"changes\": [" + changes + "]}";
     return client
-        .sendOnce("POST", namespace + "/change-requests?author=ann", body, ClusterClient.JSON)
+        .sendOnce("POST", namespace + "/change-requests" + query, body, ClusterClient.JSON)
         .expect(201)
         .json()
         .required("number")
