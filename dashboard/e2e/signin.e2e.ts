@@ -44,6 +44,7 @@ test("a token signs in, shows only permitted pages and stops working when delete
     "Search",
     "Namespaces",
     "Applications",
+    "Timeline",
     "Configs",
     "Change requests",
     "Git source",

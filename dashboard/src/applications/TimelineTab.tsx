@@ -19,19 +19,13 @@ import {
   isPublished,
   revisionOf,
   subjectOf,
+  timeOf,
   useTimeline,
   type Application,
   type Change,
 } from "./api";
 import { BakeNote } from "./BakeNote";
-
-const TIME = new Intl.DateTimeFormat("en", {
-  month: "short",
-  day: "numeric",
-  hour: "2-digit",
-  minute: "2-digit",
-  hourCycle: "h23",
-});
+import { EventEntry } from "./EventEntry";
 
 /** The diffs of this many of the newest changes start open. */
 const EXPANDED_MAX = 5;
@@ -39,27 +33,28 @@ const EXPANDED_MAX = 5;
 /** Goes back to a point, does so without the shared files, or undoes one change. */
 type Rollback = "to" | "own" | "one";
 
-const isShared = (application: Application, item: string) =>
-  !application.items.includes(item) && !item.startsWith(`${application.name}/`);
-const timeOf = ({ at }: Change) => TIME.format(new Date(at));
+const isShared = (application: Application | undefined, item: string) =>
+  application !== undefined && !application.items.includes(item) && !item.startsWith(`${application.name}/`);
 const scrollTo = (entry: HTMLElement | null) => entry?.scrollIntoView({ block: "nearest" });
 const stands = (change: Change) => isPublished(change) && change.outcome !== "rolled-back";
 
-/** The changes of the application's own and shared files, each with its diff and the way back. */
+/** The timeline of an application, or else of the namespace. Each entry has its way back. */
 export function TimelineTab({
   namespace,
   application,
 }: {
   namespace: string;
-  application: Application;
+  application?: Application;
 }) {
-  const query = useTimeline(namespace, application.name);
+  const query = useTimeline(namespace, application?.name);
   const selected = Number(useUrlState("change")[0]);
-  const oldest = query.data?.pages.at(-1)?.changes.at(-1)?.revision ?? 0;
+  const entries = query.data?.pages.flatMap((page) => page.entries) ?? [];
+  const changes = entries.flatMap(({ change }) => change ?? []);
+  const oldest = changes.at(-1)?.revision ?? Infinity;
   const { hasNextPage, fetchNextPage } = query;
   useEffect(() => {
     if (selected > 0 && selected < oldest && hasNextPage) void fetchNextPage();
-  }, [selected, oldest, hasNextPage, fetchNextPage]);
+  }, [selected, oldest, entries.length, hasNextPage, fetchNextPage]);
   const [dialog, setDialog] = useState<{ kind: Rollback; change: Change }>();
   const close = () => setDialog(undefined);
   const { can, canWithin } = usePermissions();
@@ -82,7 +77,7 @@ export function TimelineTab({
     const own = since.filter((item) => !isShared(application, item));
     // A user who may roll back all files gets this choice from the server's verdict.
     const offersOwn =
-      inTheWay.length > 0 && own.length > 0 && !own.some((item) => inTheWay.includes(item));
+      application !== undefined && inTheWay.length > 0 && own.length > 0 && !own.some((item) => inTheWay.includes(item));
     const button = (kind: Rollback, text: string, variant: "secondary" | "link") => (
       <Button size="sm" variant={variant} onClick={() => setDialog({ kind, change })}>
         {text}
@@ -107,13 +102,15 @@ export function TimelineTab({
 
   return (
     <Loaded query={query}>
-      {({ pages }) => {
-        const changes = pages.flatMap((page) => page.changes);
+      {() => {
+        const name = application?.name ?? namespace;
         return (
           <div className="application-stack">
-            {changes.length === 0 && <p className="muster-subtle">No changes are retained.</p>}
+            {entries.length === 0 && <p className="muster-subtle">No changes are retained.</p>}
             <ol className="application-timeline" aria-label="Timeline">
-              {changes.map((change, index) => (
+              {entries.map(({ change, ...event }) => change === undefined ? (
+                <EventEntry key={[event.revision, event.at, event.service, event.summary].join(" ")} namespace={namespace} event={event} />
+              ) : (
                 <li
                   key={`${change.revision} ${change.outcome} ${change.items[0]?.name}`}
                   {...(revisionOf(change) === selected && { ref: scrollTo, "aria-current": true })}
@@ -121,17 +118,17 @@ export function TimelineTab({
                   <div className="application-heading">
                     <time dateTime={change.at}>{timeOf(change)}</time>
                     <ConfigStatus status={change.outcome} />
-                    {change.rollback && <Label isCompact>rollback</Label>}
+                    {change.rollback && <Label isCompact>{change.forced ? "forced rollback" : "rollback"}</Label>}
                     <AllowedLabels allowed={change.allowed} />
                     <b className="muster-message">{subjectOf(change.message)}</b>
                     <span className="muster-spacer" />
-                    {actionsOf(change, changes.slice(0, index))}
+                    {actionsOf(change, changes.slice(0, changes.indexOf(change)))}
                   </div>
                   <Details
                     namespace={namespace}
                     application={application}
                     change={change}
-                    startsOpen={index < EXPANDED_MAX || revisionOf(change) === selected}
+                    startsOpen={changes.indexOf(change) < EXPANDED_MAX || revisionOf(change) === selected}
                   />
                 </li>
               ))}
@@ -155,19 +152,19 @@ export function TimelineTab({
             )}
             {dialog && dialog.kind !== "one" && (
               <PlanDialog
-                title={`Roll back ${application.name}${dialog.kind === "own" ? "'s own files" : ""} to ${timeOf(dialog.change)}`}
+                title={`Roll back ${name}${dialog.kind === "own" ? "'s own files" : ""} to ${timeOf(dialog.change)}`}
                 action="Roll back"
                 request={{
                   route: "namespaces/{namespace}/rollback",
                   path: { namespace },
                   query: {
                     to: String(dialog.change.revision),
-                    app: application.name,
+                    app: application?.name,
                     ...(dialog.kind === "own" && { shared: false }),
                   },
                 }}
                 remedies={{
-                  shared: dialog.kind === "to" && (
+                  shared: dialog.kind === "to" && application && (
                     <Button
                       variant="link"
                       isInline
@@ -194,7 +191,7 @@ function Details({
   startsOpen,
 }: {
   namespace: string;
-  application: Application;
+  application: Application | undefined;
   change: Change;
   startsOpen: boolean;
 }) {
@@ -237,7 +234,7 @@ function Details({
             <div key={name} className="plan-item">
               <p>
                 <Link to={itemAddress(namespace, name)}>{name}</Link>{" "}
-                {application.files.includes(name) && isShared(application, name) && (
+                {application?.files.includes(name) && isShared(application, name) && (
                   <Label isCompact color="blue">
                     shared
                   </Label>

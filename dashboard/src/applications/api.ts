@@ -6,6 +6,7 @@ import { applicationAddress } from "../ui/addresses";
 export type Application = Schemas["ApplicationDetail"];
 export type Process = Schemas["ApplicationProcess"];
 export type Change = Schemas["TimelineChange"];
+export type TimelineEvent = Schemas["TimelineEvent"];
 
 /** A user who may not read the cluster's state receives no events for processes. */
 const POLL_MILLIS = 5_000;
@@ -40,21 +41,20 @@ export function useApplication(namespace: string, app: string) {
   });
 }
 
-/** The changes of the files that an application reads, newest first, with their diffs. */
-export function useTimeline(namespace: string, app: string) {
+/** The timeline of an application or a whole namespace, newest first, with the changes' diffs. */
+export function useTimeline(namespace: string, app: string | undefined) {
   return useInfiniteQuery({
     queryKey: ["applications", "timeline", namespace, app],
     queryFn: ({ pageParam, signal }) =>
-      get("namespaces/{namespace}/changes", {
+      get("namespaces/{namespace}/timeline", {
         path: { namespace },
         query: { app, diff: true, limit: CHANGES_PER_PAGE, cursor: pageParam },
         signal,
       }),
     initialPageParam: undefined as string | undefined,
     getNextPageParam: (page) => page.next,
-    // A bake time can end without a release or a rollout.
-    refetchInterval: ({ state }) =>
-      state.data?.pages.some(({ changes }) => changes.some(isBaking)) ? BAKE_REFRESH_MILLIS : false,
+    // Bake times, the services' histories and their watchers change without a release or a rollout.
+    refetchInterval: pollEvery(POLL_MILLIS),
     meta: { watches: [`/history/${namespace}`, `/muster/rollouts/${namespace}`] },
   });
 }
@@ -85,6 +85,16 @@ export function useTraffic(namespace: string, app: string) {
     refetchInterval: pollEvery(POLL_MILLIS),
   });
 }
+
+const TIME = new Intl.DateTimeFormat("en", {
+  month: "short",
+  day: "numeric",
+  hour: "2-digit",
+  minute: "2-digit",
+  hourCycle: "h23",
+});
+
+export const timeOf = ({ at }: { at: string }) => TIME.format(new Date(at));
 
 export const isPublished = ({ outcome }: Pick<Change, "outcome">) =>
   /published|rolled-back/.test(outcome);

@@ -10,6 +10,10 @@ export const routes: RouteObject[] = [
     lazy: async () => ({ Component: (await import("./ApplicationPage")).ApplicationPage }),
   },
   {
+    path: "ns/:namespace/timeline",
+    lazy: async () => ({ Component: (await import("./TimelinePage")).TimelinePage }),
+  },
+  {
     path: "ns/:namespace/effective",
     lazy: async () => ({ Component: (await import("./EffectiveRedirect")).EffectiveRedirect }),
   },

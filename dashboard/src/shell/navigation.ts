@@ -43,6 +43,12 @@ const NAVIGATION: NavGroups = [
         readsAnyOf: ["configs"],
       },
       {
+        name: "Timeline",
+        path: "/ns/:namespace/timeline",
+        keywords: "undo incident outages deployments",
+        readsAnyOf: ["configs", "services"],
+      },
+      {
         name: "Configs",
         path: "/ns/:namespace/configs",
         keywords: "items settings properties yaml",

@@ -436,7 +436,28 @@ AffectedApplication:
 TimelinePage:
   changes: The changes, newest first
 
+TimelineEventPage:
+  entries: The entries, newest first
+
+TimelineEvent:
+  kind: What it is about. `recovery` is the return of instances to traffic, and `rules` a change of approvals, freezes or the required canary
+  revision: The revision of its last event; absent if that was not recorded
+  at: When its last event happened. Equal events within ten seconds are one entry
+  actor: Who has caused it; absent if nobody has, or if that is not known
+  service: The service from whose history it comes
+  summary: What has happened, or the first items of a change
+  before: The state that it has replaced; absent if that is not known. A change has diffs instead
+  after: The state that it has left
+  undo: The command that undoes it; absent if it has none, or if a later entry has replaced its effect
+  mayUndo: Whether it has an `undo` that the caller's permissions allow. A rollback also checks each item
+  change: The change, if that is its kind
+
+EntryUndone:
+  undone: The revision of the entry that was undone
+  warnings: Says so if no instance of the service is serving afterwards; otherwise absent
+
 TimelineChange:
+  forced: True if it is a rollback that an administrator has published despite approvals and freezes
   allowed: The harms that the change was allowed to do, such as `break`; absent if there are none
   revision: The revision that published or aborted the change, or that started its running canary
   at: When that happened

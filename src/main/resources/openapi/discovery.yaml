@@ -230,7 +230,7 @@ ServiceSample:
 ServiceEvent:
   atMillis: When the first of the events happened, in Unix milliseconds
   untilMillis: When the last one happened
-  type: "`arrived`, `left`, `serving` or `removed` for instances, and `degraded`, `restored` or `dismissed` for the service"
+  type: "`arrived`, `left`, `serving` or `removed` for instances, and `degraded`, `restored`, `dismissed` or `settings` for the service"
   cause: Why the instances do not serve, or were removed; absent if they serve. See docs/reference/discovery.md#history
   summary: What happened and why, for people
   actor: The caller or bridge that caused it; absent if there is none, or if merged events had several

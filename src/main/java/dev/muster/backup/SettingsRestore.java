@@ -1,5 +1,6 @@
 package dev.muster.backup;
 
+import dev.muster.config.item.Publication;
 import dev.muster.config.change.SchemaWriter;
 import dev.muster.config.history.Retention;
 import dev.muster.config.review.ChangeRule;
@@ -34,14 +35,17 @@ public final class SettingsRestore {
   private final SchemaWriter schemas;
   private final String namespace;
   private final boolean keepsRule;
+  private final Publication publication;
 
   /**
    * Creates a restore. Settings are written directly, without a review or a canary.
    *
    * @param keepsRule whether to keep the current approvals and freezes. A restore that asks for a
    *     review or a canary must keep them, or it could turn reviews off without one
+   * @param publication names the author of a change of those rules
    */
-  public SettingsRestore(ReplicatedStore store, String namespace, boolean keepsRule) {
+  public SettingsRestore(ReplicatedStore store, String namespace, boolean keepsRule, Publication publication) {
+    this.publication = publication;
     this.keepsRule = keepsRule;
     this.store = store;
     this.schemas = new SchemaWriter(store);
@@ -192,7 +196,10 @@ public final class SettingsRestore {
         existing == null
             ? List.of()
             : List.of(new Guard.Modified(path, existing.stat().modifiedRevision()));
-    var write = new Command.Transact(guards, List.of(new Change.SetAttributes(path, settings)));
+    List<Change> changes =
+        new ArrayList<>(ChangeRule.recordEdit(store.local(), namespace, settings, publication));
+    changes.add(new Change.SetAttributes(path, settings));
+    var write = new Command.Transact(guards, changes);
     RejectedException.requireDone(store.submit(write).join());
   }
 

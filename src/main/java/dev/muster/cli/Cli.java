@@ -1,5 +1,7 @@
 package dev.muster.cli;
 
+import dev.muster.cli.change.UndoCommand;
+import dev.muster.cli.discovery.WeightsCommand;
 import dev.muster.cli.access.AuditCommand;
 import dev.muster.cli.access.RoleCommands;
 import dev.muster.cli.access.TokenCommands;
@@ -109,6 +111,7 @@ public final class Cli {
     subcommands.add("import", () -> new ImportCommand(connection, terminal));
     subcommands.add("search", () -> new SearchCommand(connection, terminal));
     subcommands.add("changes", () -> new ChangesCommand(connection, terminal));
+    subcommands.add("undo", () -> new UndoCommand(connection, terminal));
     subcommands.add("rollback", () -> new RollbackCommand(connection, terminal));
     subcommands.add("source", () -> new SourceCommands(connection, terminal));
     subcommands.add("diff", () -> new DiffCommand(connection, terminal));
@@ -118,6 +121,7 @@ public final class Cli {
     subcommands.add("sync", () -> new SyncCommand(connection, terminal));
     subcommands.add("run", () -> new RunCommand(connection, terminal));
     subcommands.add("services", () -> new ServicesCommand(connection, terminal));
+    subcommands.add("weights", () -> new WeightsCommand(connection, terminal));
     subcommands.add("drain", () -> new DrainCommand(connection, terminal));
     subcommands.add("register", () -> new RegisterCommand(connection, terminal));
     subcommands.add("deregister", () -> new DeregisterCommand(connection, terminal));

@@ -102,6 +102,7 @@ public enum ErrorCode {
   UNKNOWN_ITEM(404, "Unknown item"),
   UNKNOWN_APPLICATION(404, "Unknown application"),
   UNKNOWN_RELEASE(404, "Unknown release"),
+  UNKNOWN_ENTRY(404, "Unknown entry of the timeline"),
   UNKNOWN_PROPERTY(404, "Unknown property"),
   UNKNOWN_SCHEMA(404, "Unknown schema"),
   UNKNOWN_SOURCE(404, "No Git source"),

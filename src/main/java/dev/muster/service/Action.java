@@ -38,6 +38,7 @@ public enum Action {
   ROLLOUT_CHANGE("rollout.change", Verb.PUBLISH, Audit.ALWAYS),
   ROLLOUT_PROMOTE("rollout.promote", Verb.PUBLISH, Audit.ALWAYS),
   ROLLOUT_DELETE("rollout.delete", Verb.PUBLISH, Audit.ALWAYS),
+  TIMELINE_UNDO("timeline.undo", Verb.WRITE, Audit.ALWAYS),
   BAKE_END("bake.end", Verb.PUBLISH, Audit.ALWAYS),
   PROMETHEUS_PUT("prometheus.put", Verb.ADMIN, Audit.ALWAYS),
   PROMETHEUS_DELETE("prometheus.delete", Verb.ADMIN, Audit.ALWAYS),

@@ -43,7 +43,7 @@ class SettingsRestoreTest {
   @Test
   void reviewedRestoreKeepsApprovalsAndFreezes() {
     ChangeRule rule = ChangeRule.of(store.local(), "n");
-    var restore = new SettingsRestore(store, "n", true);
+    var restore = new SettingsRestore(store, "n", true, Publication.ANONYMOUS);
 
     assertEquals(
         List.of("Changes the namespace's settings (description: new -> old)."), run(restore));
@@ -59,7 +59,7 @@ class SettingsRestoreTest {
 
   @Test
   void directRestoreRestoresAllSettings() {
-    var restore = new SettingsRestore(store, "n", false);
+    var restore = new SettingsRestore(store, "n", false, Publication.ANONYMOUS);
 
     assertEquals(List.of(), restore.warnings(store.local(), saved));
     assertEquals(
@@ -77,7 +77,7 @@ class SettingsRestoreTest {
     saved = store.local();
     schemas.delete("n", "a", new Precondition.None()).join();
     schemas.put("n", "a", Schemas.Scope.ITEM, json, false, new Precondition.None()).join();
-    var restore = new SettingsRestore(store, "n", false);
+    var restore = new SettingsRestore(store, "n", false, Publication.ANONYMOUS);
 
     assertEquals(List.of("Restores the schema of 'a'."), run(restore));
     assertFalse(Objects.requireNonNull(Schemas.find(store.local(), "n", "a")).enforcesFormats());
@@ -89,7 +89,7 @@ class SettingsRestoreTest {
     saved = configure(Map.of("history.releases-max", "2", "history.days", "1"));
     configure(Map.of("history.deleted-days", "90"));
     publish(30);
-    var restore = new SettingsRestore(store, "n", false);
+    var restore = new SettingsRestore(store, "n", false, Publication.ANONYMOUS);
 
     assertEquals(List.of(), run(restore));
     publish(1); // A write applies the retention.
@@ -107,7 +107,7 @@ class SettingsRestoreTest {
   void longerRetentionInTheBackupIsRestored() {
     saved = configure(Map.of("history.releases-max", "500"));
     configure(Map.of("history.days", "7", "history.deleted-days", "1"));
-    var restore = new SettingsRestore(store, "n", false);
+    var restore = new SettingsRestore(store, "n", false, Publication.ANONYMOUS);
 
     assertEquals(List.of(), restore.warnings(store.local(), saved));
     assertEquals(1, run(restore).size());
@@ -119,7 +119,7 @@ class SettingsRestoreTest {
     saved = configure(Map.of("history.releases-max", "2"));
     new Namespaces(store).delete("n", true, new Precondition.None()).join();
     var steps =
-        new SettingsRestore(store, "n", false).plan(store.local(), saved, BundleChanges.Mode.MERGE);
+        new SettingsRestore(store, "n", false, Publication.ANONYMOUS).plan(store.local(), saved, BundleChanges.Mode.MERGE);
 
     new Namespaces(store).ensure("n").join();
     steps.forEach(step -> step.write().run());

@@ -1,5 +1,6 @@
 package dev.muster.bridge.follow;
 
+import dev.muster.config.item.Publication;
 import dev.muster.config.ConfigLimits;
 import dev.muster.config.NamespaceAttributes;
 import dev.muster.config.change.NamespaceQuota;
@@ -73,23 +74,26 @@ record FollowedSettings(Node local, Node other) {
 
   /** Returns the namespace's attributes with only the other's approvals, freezes and rollout. */
   PSortedMap<String, String> withOtherGates() {
-    ChangeRule rule = ChangeRule.of(other);
     return new NamespaceUpdate(
             null,
             Retention.Update.NONE,
             null,
             NamespaceQuota.Update.NONE,
-            new ChangeRule.Update(rule.approvals(), rule.freezes(), rule.requiresCanary()),
+            ChangeRule.of(other).asUpdate(),
             null,
             Objects.requireNonNullElse(DefaultRollout.setting(other), RolloutPlan.NONE))
         .applyTo(local.attributes());
   }
 
   /** Returns the changes that give the namespace these attributes, unless it has them. */
-  List<Change> put(String namespace, PSortedMap<String, String> attributes) {
+  List<Change> put(State state, String namespace, PSortedMap<String, String> attributes) {
+    var by = new Publication("", "The region's role has changed");
     return attributes.equals(local.attributes())
         ? List.of()
-        : List.of(new Change.SetAttributes(NamespaceNodes.path(namespace), attributes));
+        : Stream.concat(
+                ChangeRule.recordEdit(state, namespace, attributes, by).stream(),
+                Stream.of(new Change.SetAttributes(NamespaceNodes.path(namespace), attributes)))
+            .toList();
   }
 
   private NamespaceUpdate update(

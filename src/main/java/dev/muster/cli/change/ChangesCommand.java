@@ -18,9 +18,9 @@ import picocli.CommandLine.Option;
 
 @Command(
     name = "changes",
-    description = "List the changes that have reached clients, newest first.")
+    description = "List the changes, deployments, outages and operators' actions, newest first.")
 public final class ChangesCommand implements Callable<Integer> {
-  @Option(names = "--app", description = "Only this application's items, including shared ones.")
+  @Option(names = "--app", description = "Only this application, its shared items and the services that it watches.")
   @Nullable String app;
 
   @Option(names = "--since", paramLabel = "POINT", description = "Start after this. " + Points.HELP)
@@ -47,14 +47,15 @@ public final class ChangesCommand implements Callable<Integer> {
   public Integer call() throws IOException {
     ApiRequest request =
         connection
-            .request("GET", "changes")
+            .request("GET", "timeline")
             .param("app", app)
             .param("since", Points.resolve(since))
             .param("until", Points.resolve(until))
             .param("diff", diff)
             .param("limit", limit);
     JsonNode page = connection.open().json(request);
-    JsonNode changes = page.path("changes");
+    ArrayNode changes = ApiClient.JSON.createArrayNode();
+    page.path("entries").forEach(entry -> changes.add(flatten(entry)));
     ArrayNode rows = ApiClient.JSON.createArrayNode();
     changes.forEach(change -> rows.add(row(change)));
     terminal.result(
@@ -72,7 +73,7 @@ public final class ChangesCommand implements Callable<Integer> {
       }
     }
     if (page.has("next")) {
-      terminal.note("There are older changes. Raise --limit, or set --until.");
+      terminal.note("There are older entries. Raise --limit, or set --until.");
     }
     if (page.path("filtered").asBoolean()) {
       terminal.note(Terminal.FILTERED);
@@ -80,27 +81,48 @@ public final class ChangesCommand implements Callable<Integer> {
     return 0;
   }
 
+  /** Returns an entry with the fields of its change, if it has one, as its own. */
+  private static JsonNode flatten(JsonNode entry) {
+    ObjectNode flat = entry.deepCopy();
+    return flat.remove("change") instanceof ObjectNode change ? flat.setAll(change) : flat;
+  }
+
+  /** Returns what an entry other than a change has done, with the values before and after. */
+  static String describe(JsonNode entry) {
+    String summary = entry.path("summary").asText();
+    return entry.has("before")
+        ? "%s [%s -> %s]".formatted(summary, entry.path("before").asText(), entry.path("after").asText())
+        : summary;
+  }
+
   /** Has the column of allowed harms only if a change has some. */
   private static String table(ArrayNode rows) {
     boolean hasAllowed = rows.valueStream().anyMatch(row -> row.has("allowed"));
     return Terminal.table(
         rows,
-        Stream.of("revision", "at", "origin", "outcome", "authors", "items", "allowed", "message")
+        Stream.of("revision", "at", "origin", "outcome", "authors", "subject", "allowed", "undo", "message")
             .filter(column -> hasAllowed || !column.equals("allowed"))
             .toArray(String[]::new));
   }
 
   private static ObjectNode row(JsonNode change) {
     ObjectNode row = change.deepCopy();
+    if (!change.has("items")) {
+      return row.put("origin", change.path("kind").asText())
+          .put("authors", change.path("actor").textValue())
+          .put("subject", change.path("service").textValue())
+          .put("message", describe(change));
+    }
     if (change.has("bake")) {
       row.put(
           "bake",
           (change.at("/bake/state").asText() + ". " + change.at("/bake/why").asText()).strip());
     }
     int more = change.path("itemCount").asInt() - 1;
-    row.put("items", change.at("/items/0/name").asText() + (more > 0 ? " +" + more : ""));
+    row.put("subject", change.at("/items/0/name").asText() + (more > 0 ? " +" + more : ""));
+    String rollback = change.has("forced") ? " forced rollback" : " rollback";
     return change.path("rollback").asBoolean()
-        ? row.put("origin", change.path("origin").asText() + " rollback")
+        ? row.put("origin", change.path("origin").asText() + rollback)
         : row;
   }
 
@@ -114,9 +136,11 @@ public final class ChangesCommand implements Callable<Integer> {
             "why",
             "bake",
             "authors",
+            "service",
             "message",
             "allowed",
-            "request")
+            "request",
+            "undo")
         + change
             .path("items")
             .valueStream()
@@ -127,6 +151,7 @@ public final class ChangesCommand implements Callable<Integer> {
                         + item.path("whyNoDiff")
                             .asText(item.has("unified") ? "The content is unchanged." : "")
                     : item.path("unified").asText().stripTrailing())
-            .collect(Collectors.joining("\n", "\n", ""));
+            .map("\n"::concat)
+            .collect(Collectors.joining());
   }
 }

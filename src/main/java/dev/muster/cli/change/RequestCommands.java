@@ -1,5 +1,6 @@
 package dev.muster.cli.change;
 
+import dev.muster.cli.plan.ForceOption;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.muster.cli.api.ApiRequest;
 import dev.muster.cli.api.CliException;
@@ -219,6 +220,7 @@ public record RequestCommands(ConnectionOptions connection, Terminal terminal) {
   int rollback(
       @Parameters(paramLabel = "NUMBER") long number,
       @Mixin PlanOptions plan,
+      @Mixin ForceOption force,
       @Mixin AttributionOptions attribution)
       throws IOException {
     JsonNode progress = progress(number);
@@ -238,7 +240,7 @@ public record RequestCommands(ConnectionOptions connection, Terminal terminal) {
         connection
             .request("POST", "rollback")
             .param("revision", progress.path("publishedRevision"));
-    return plan.run(connection, terminal, attribution.applyTo(request));
+    return force.run(attribution.applyTo(request), each -> plan.run(connection, terminal, each));
   }
 
   @Command(description = "Withdraw a request.")

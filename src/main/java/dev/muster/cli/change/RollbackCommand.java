@@ -1,5 +1,6 @@
 package dev.muster.cli.change;
 
+import dev.muster.cli.plan.ForceOption;
 import dev.muster.cli.api.ApiRequest;
 import dev.muster.cli.api.ConnectionOptions;
 import dev.muster.cli.api.Points;
@@ -32,6 +33,7 @@ public final class RollbackCommand implements Callable<Integer> {
   boolean keepsShared;
 
   @Mixin PlanOptions plan = new PlanOptions();
+  @Mixin ForceOption force = new ForceOption();
   @Mixin AttributionOptions attribution = new AttributionOptions();
 
   private final ConnectionOptions connection;
@@ -50,6 +52,6 @@ public final class RollbackCommand implements Callable<Integer> {
             .param("to", Points.resolve(to))
             .param("app", app)
             .param("shared", keepsShared ? "false" : null);
-    return plan.runRollback(connection, terminal, attribution.applyTo(request));
+    return force.run(attribution.applyTo(request), each -> plan.runRollback(connection, terminal, each));
   }
 }

@@ -1,5 +1,6 @@
 package dev.muster.cli.config;
 
+import dev.muster.cli.plan.ForceOption;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.muster.cli.api.ApiClient;
@@ -315,10 +316,11 @@ public record ConfigCommands(ConnectionOptions connection, Terminal terminal) {
       @Parameters(paramLabel = "REVISION", description = "As listed by 'config history'.")
           long revision,
       @Mixin PlanOptions plan,
+      @Mixin ForceOption force,
       @Mixin AttributionOptions attribution)
       throws IOException {
     ApiRequest request = connection.request("POST", "rollback").param("revision", revision);
-    return plan.run(connection, terminal, attribution.applyTo(request));
+    return force.run(attribution.applyTo(request), each -> plan.run(connection, terminal, each));
   }
 
   @Command(description = "Print an item now and whenever it changes.")

@@ -16,7 +16,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-@Command(name = "namespace", description = "Manage namespaces and their default rollouts.")
+@Command(name = "namespace", description = "Manage namespaces, their approvals and their default rollouts.")
 public record NamespaceCommands(ConnectionOptions connection, Terminal terminal) {
   @Command(description = "List namespaces.")
   void list() throws IOException {
@@ -37,26 +37,29 @@ public record NamespaceCommands(ConnectionOptions connection, Terminal terminal)
         "Created namespace " + name + ".");
   }
 
-  @Command(description = "Show a namespace's default rollout.")
+  @Command(description = "Show a namespace's default rollout and approvals.")
   void show(@Parameters(paramLabel = "NAMESPACE") String name) throws IOException {
     JsonNode namespace = connection.open().json(new ApiRequest("GET", "namespaces", name));
     JsonNode rollout = namespace.path("rollout");
-    terminal.result(
-        namespace,
+    int approvals = namespace.path("approvals").asInt();
+    String text =
         rollout.isObject()
             ? rollout.toPrettyString()
                 + (namespace.path("requireCanary").asBoolean() ? "\nThe canary is required." : "")
-            : name + " has no default rollout.");
+            : name + " has no default rollout.";
+    terminal.result(namespace, text + (approvals == 0 ? "" : "\nApprovals for each change: " + approvals));
   }
 
-  @Command(description = "Change a namespace's default rollout, bake time and metric check.")
+  @Command(description = "Change a namespace's approvals, default rollout, bake time and metric check.")
   void set(
       @Parameters(paramLabel = "NAMESPACE") String name,
+      @Option(names = "--approvals", paramLabel = "N", description = "The approvals that each change needs.")
+          @Nullable Integer approvals,
       @Option(names = "--steps", description = "Such as 10:5m,50:10m,100, or 'none'.")
           @Nullable String steps,
       @Option(names = "--where", description = "Limit canaries to client labels, as in zone=a.")
           @Nullable String where,
-      @Option(names = "--reset", description = "Drop what is not given, instead of keeping it.")
+      @Option(names = "--reset", description = "Drop the rollout's settings that are not given. The approvals stay.")
           boolean reset,
       @Option(
               names = "--require-canary",
@@ -76,6 +79,9 @@ public record NamespaceCommands(ConnectionOptions connection, Terminal terminal)
     ObjectNode settings = rollout.objectNode().set("rollout", rollout);
     if (requireCanary != null || (reset && current.path("requireCanary").asBoolean())) {
       settings.put("requireCanary", requireCanary != null && requireCanary);
+    }
+    if (approvals != null) {
+      settings.put("approvals", approvals);
     }
     ApiRequest request = new ApiRequest("PUT", "namespaces", name).json(settings);
     api.json(request.ifMatch(current.path("revision").asLong()));

@@ -1,5 +1,6 @@
 package dev.muster.config.change;
 
+import dev.muster.config.history.RecentChanges;
 import dev.muster.config.ListPage;
 import dev.muster.config.history.ChangeRecord;
 import dev.muster.config.history.ChangeRecord.End;
@@ -119,17 +120,16 @@ public record ChangeTimeline(
   /** Returns the selected releases of the newest revisions, by revision and item. */
   private SortedMap<Long, SortedMap<String, Release>> releases(long belowRevision, int limit) {
     NavigableMap<Long, SortedMap<String, Release>> newest = new TreeMap<>();
-    for (String item : Releases.changedAfter(state, namespace, 0).filter(isListed).toList()) {
-      Releases.newestFirst(state, namespace, item)
-          .takeWhile(release -> newest.size() < limit || release.revision() >= newest.firstKey())
-          .filter(release -> isInRange(release.revision(), release.millis(), belowRevision))
-          .forEach(release -> {
-            newest.computeIfAbsent(release.revision(), first -> new TreeMap<>()).put(item, release);
-            if (newest.size() > limit) {
-              newest.pollFirstEntry();
-            }
-          });
-    }
+    long below =
+        until == null || until.isTime() ? belowRevision : Math.min(belowRevision, until.value() + 1);
+    RecentChanges.newestFirst(state, namespace, below, isListed)
+        .takeWhile(each -> since == null || since.precedes(each.release()))
+        .filter(each -> until == null || !until.precedes(each.release()))
+        .takeWhile(each -> newest.size() < limit || newest.containsKey(each.release().revision()))
+        .forEachOrdered(each ->
+            newest
+                .computeIfAbsent(each.release().revision(), first -> new TreeMap<>())
+                .put(each.item(), each.release()));
     return newest;
   }
 
@@ -161,7 +161,7 @@ public record ChangeTimeline(
             any.publication(),
             record.request(),
             List.copyOf(releases.keySet()),
-            record.canary()),
+            record.canary()).withForced(record.forced()),
         Math.max(any.changeSize(), releases.size()),
         releases);
   }

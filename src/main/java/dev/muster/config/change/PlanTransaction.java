@@ -1,5 +1,6 @@
 package dev.muster.config.change;
 
+import dev.muster.config.review.ChangeRule;
 import dev.muster.config.WriteResult;
 import dev.muster.config.change.ItemVersion.Validation;
 import dev.muster.config.change.Plan.Step;
@@ -230,8 +231,17 @@ record PlanTransaction(PlannedWrite write, List<Blocker> blockers) {
         changes.addAll(
             new ChangeRecord(
                     changeSet.origin(), changeSet.publication(), changeSet.request(), items, null)
+                .withForced(isForcedRollback())
                 .put(state, namespace));
       }
+    }
+
+    /** Muster's own rollbacks need no approvals either, but nobody has forced them. */
+    private boolean isForcedRollback() {
+      return plan.isRollback()
+          && changeSet.request() == 0
+          && changeSet.reviewStatus() == ChangeRule.ReviewStatus.FORCED
+          && !changeSet.terms().isExempt();
     }
 
     /** Ends the rollout of a changed item, for all of its items. */

@@ -34,6 +34,9 @@ import org.pcollections.TreePMap;
  * @param items the first {@link #ITEMS_MAX} items
  * @param canary null if the change was published to all clients at once
  * @param diffs what an aborted or replaced canary has tried, by item; null if that is not kept
+ * @param forced whether it is a rollback that an administrator has published without approvals
+ * @param rules null unless it has changed the namespace's rules for reviews. Such a record has no
+ *     items, and is kept as long as that of an aborted canary
  */
 public record ChangeRecord(
     Origin origin,
@@ -41,7 +44,9 @@ public record ChangeRecord(
     long request,
     List<String> items,
     @Nullable Canary canary,
-    @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Map<String, ItemDiff> diffs) {
+    @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Map<String, ItemDiff> diffs,
+    @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean forced,
+    @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable RuleEdit rules) {
   public static final Path ALL = Path.of("/muster/changes");
 
   /** As many as a rollout can have. */
@@ -83,6 +88,9 @@ public record ChangeRecord(
     }
   }
 
+  /** The attributes of a namespace that are its rules for reviews, before and after a change. */
+  public record RuleEdit(Map<String, String> before, Map<String, String> after) {}
+
   /** The names are stored. */
   public enum End {
     PROMOTED,
@@ -99,15 +107,23 @@ public record ChangeRecord(
       long request,
       List<String> items,
       @Nullable Canary canary) {
-    this(origin, publication, request, items, canary, null);
+    this(origin, publication, request, items, canary, null, false, null);
+  }
+
+  public static ChangeRecord ofRules(RuleEdit edit, Publication publication) {
+    return new ChangeRecord(Origin.DIRECT, publication, 0, List.of(), null, null, false, edit);
+  }
+
+  public ChangeRecord withForced(boolean other) {
+    return new ChangeRecord(origin, publication, request, items, canary, diffs, other, rules);
   }
 
   public ChangeRecord withItems(List<String> other) {
-    return new ChangeRecord(origin, publication, request, other, canary, diffs);
+    return new ChangeRecord(origin, publication, request, other, canary, diffs, forced, rules);
   }
 
   public ChangeRecord withDiffs(@Nullable Map<String, ItemDiff> other) {
-    return new ChangeRecord(origin, publication, request, items, canary, other);
+    return new ChangeRecord(origin, publication, request, items, canary, other, forced, rules);
   }
 
   /** Returns what an aborted or replaced canary has tried in an item. */
@@ -145,7 +161,7 @@ public record ChangeRecord(
               : diff);
     }
     return new ChangeRecord(
-        origin, publication, request, items, canary.withoutQuotes(quoted), kept);
+        origin, publication, request, items, canary.withoutQuotes(quoted), kept, forced, rules);
   }
 
   public static Path path(String namespace) {
@@ -154,7 +170,7 @@ public record ChangeRecord(
 
   /** Returns whether the change has releases, unlike one whose canary was aborted or replaced. */
   public boolean hasReleases() {
-    return canary == null || canary.end == End.PROMOTED || canary.end == End.UNTRIED;
+    return canary == null ? rules == null : canary.end == End.PROMOTED || canary.end == End.UNTRIED;
   }
 
   /**

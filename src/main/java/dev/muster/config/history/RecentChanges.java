@@ -1,5 +1,7 @@
 package dev.muster.config.history;
 
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 import dev.muster.config.ListPage;
 import dev.muster.config.history.Releases.Release;
 import dev.muster.config.item.Publication;
@@ -13,6 +15,7 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.PriorityQueue;
+import java.util.function.BiFunction;
 import java.util.function.BiPredicate;
 import org.jspecify.annotations.Nullable;
 
@@ -21,6 +24,8 @@ import org.jspecify.annotations.Nullable;
  * skip histories without recent changes.
  */
 public final class RecentChanges {
+  private static final int FIRST_PAGE_SIZE = 128;
+
   private RecentChanges() {}
 
   public record Change(String namespace, String item, Release release) {}
@@ -100,6 +105,26 @@ public final class RecentChanges {
       }
     }
     return new Page(found, null);
+  }
+
+  /**
+   * Returns the releases of a namespace's selected items below a revision, newest first. It reads
+   * pages of growing size, as far as the stream is consumed.
+   */
+  public static Stream<Change> newestFirst(
+      State state, String namespace, long belowRevision, Predicate<String> isSelected) {
+    BiFunction<Position, Integer, Page> read =
+        (after, limit) ->
+            page(
+                state,
+                new Selection(namespace, "", null, after, limit, limit),
+                (ignored, item) -> isSelected.test(item));
+    var end = new Page(List.of(), null);
+    return Stream.iterate(
+            read.apply(new Position(belowRevision - 1, "", "", 0), FIRST_PAGE_SIZE),
+            page -> !page.changes.isEmpty(),
+            page -> page.next == null ? end : read.apply(page.next, 4 * page.changes.size()))
+        .flatMap(page -> page.changes.stream());
   }
 
   /**

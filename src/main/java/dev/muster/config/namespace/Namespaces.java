@@ -1,5 +1,7 @@
 package dev.muster.config.namespace;
 
+import dev.muster.config.item.Publication;
+import java.util.stream.Stream;
 import static dev.muster.config.NamespaceAttributes.withAppNamedLayers;
 import static dev.muster.store.namespace.NamespaceNodes.ALL;
 import static dev.muster.store.namespace.NamespaceNodes.INSTANCES_MAX;
@@ -187,18 +189,24 @@ public class Namespaces {
     return PlanWriter.run(
         store,
         state ->
-            put(state, name, update, new Precondition.Absent())
+            put(state, name, update, new Precondition.Absent(), Publication.ANONYMOUS)
                 .with(List.of(), List.of(Filling.begin(name))));
   }
 
   /** Creates a namespace, or updates the settings of an existing one. */
   public CompletableFuture<WriteResult> put(
       String name, NamespaceUpdate update, Precondition precondition) {
-    return PlanWriter.run(store, state -> put(state, name, update, precondition));
+    return put(name, update, precondition, Publication.ANONYMOUS);
+  }
+
+  /** Does the same, and names the author of a change of the rules for reviews. */
+  public CompletableFuture<WriteResult> put(
+      String name, NamespaceUpdate update, Precondition precondition, Publication by) {
+    return PlanWriter.run(store, state -> put(state, name, update, precondition, by));
   }
 
   private static PlannedWrite put(
-      State state, String name, NamespaceUpdate update, Precondition precondition) {
+      State state, String name, NamespaceUpdate update, Precondition precondition, Publication by) {
     Path path = path(name);
     Node existing = state.tree().find(path);
     PSortedMap<String, String> attributes =
@@ -244,7 +252,10 @@ public class Namespaces {
         ? PlannedWrite.unchanged(guards, existing)
         : PlannedWrite.put(
             guards,
-            List.of(new Change.SetAttributes(path, attributes)),
+            Stream.concat(
+                    ChangeRule.recordEdit(state, name, attributes, by).stream(),
+                    Stream.of(new Change.SetAttributes(path, attributes)))
+                .toList(),
             WriteResult.Effect.REPLACED);
   }
 

@@ -1,5 +1,8 @@
 package dev.muster.config.review;
 
+import dev.muster.config.history.ChangeRecord;
+import dev.muster.config.item.Publication;
+import org.pcollections.TreePMap;
 import dev.muster.config.ConfigLimits;
 import dev.muster.config.DisplayText;
 import dev.muster.config.RejectedWriteException;
@@ -151,6 +154,25 @@ public record ChangeRule(int approvals, List<Freeze> freezes, boolean requiresCa
         || name.equals(REQUIRE_CANARY)
         || name.startsWith(FREEZE)
         || name.equals(StandbyNodes.SUPERSEDED);
+  }
+
+  /** Returns the changes that record a write of a namespace's attributes, if it alters the rule. */
+  public static List<Change> recordEdit(
+      State state, String namespace, PSortedMap<String, String> attributes, Publication by) {
+    var edit =
+        new ChangeRecord.RuleEdit(of(state, namespace).attributes(), of(attributes).attributes());
+    return edit.before().equals(edit.after())
+        ? List.of()
+        : ChangeRecord.ofRules(edit, by).put(state, namespace);
+  }
+
+  /** Returns the update that replaces any rule with this one. */
+  public Update asUpdate() {
+    return new Update(approvals, freezes, requiresCanary);
+  }
+
+  private Map<String, String> attributes() {
+    return asUpdate().addTo(TreePMap.empty(), TreePMap.empty());
   }
 
   private static List<Freeze> freezesIn(PSortedMap<String, String> attributes) {

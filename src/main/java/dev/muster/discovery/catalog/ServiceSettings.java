@@ -1,5 +1,6 @@
 package dev.muster.discovery.catalog;
 
+import java.util.stream.Collectors;
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import dev.muster.discovery.DiscoveryLimits;
@@ -128,6 +129,13 @@ public record ServiceSettings(
         rules,
         failoverBelow,
         isThresholdExplicit);
+  }
+
+  /** Returns the weight rules as in "10 for zone=a; 0 for all", or an empty text. */
+  public String describeWeights() {
+    return weights.stream()
+        .map(rule -> rule.weight() + " for " + (rule.where().isAll() ? "all" : rule.where()))
+        .collect(Collectors.joining("; "));
   }
 
   /** Returns the settings of a service's node, or the defaults if it has none. */

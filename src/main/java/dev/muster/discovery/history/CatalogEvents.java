@@ -31,9 +31,6 @@ import org.jspecify.annotations.Nullable;
  * Single-use.
  */
 final class CatalogEvents {
-  /** The causes of a removal that mean a crash. */
-  private static final List<String> CRASHES = List.of("expired", "disconnected", "failed", "ended");
-
   interface Listener {
     /**
      * Reports that a service's instances or settings have changed in some way.
@@ -172,11 +169,12 @@ final class CatalogEvents {
     }
   }
 
-  /** Reports the instances whose traffic the new weight rules change. */
+  /** Reports a change of the settings, and the instances whose traffic its weight rules change. */
   private void readSettings(ServiceUpdate update, Event event) {
     Path servicePath = event.path().parent();
     ServiceSettings old = settings(servicePath);
     var rules = ServiceSettings.ofNode(event.type() == Event.Type.DELETED ? null : event.node());
+    addSettings(update, event, rules);
     Node service = after.tree().find(servicePath);
     if (service == null || old.weights().equals(rules.weights())) {
       return;
@@ -192,6 +190,18 @@ final class CatalogEvents {
             addStatus(update, event, path, node, cause);
           }
         });
+  }
+
+  private void addSettings(ServiceUpdate update, Event event, ServiceSettings current) {
+    Node earlier = event.type() == Event.Type.DELETED ? event.node() : find(event.path());
+    // A new leader does not know what the first change of existing settings has replaced.
+    boolean isKnown = earlier != null || event.type() == Event.Type.CREATED;
+    ServiceSettings old = ServiceSettings.ofNode(earlier);
+    if (!isKnown || !old.equals(current)) {
+      SettingsEdit edit = isKnown ? SettingsEdit.between(old, current) : null;
+      String by = actor == null ? "" : actor.data().utf8();
+      update.add(HistoryEntry.ofSettings(millisOf(event), by, revision, edit));
+    }
   }
 
   private void readRemoval(ServiceUpdate update, Event event, ServiceSettings settings) {
@@ -217,7 +227,7 @@ final class CatalogEvents {
     TrafficStatus traffic = TrafficStatus.of(settings, path.name(), node);
     if (ExpectedSize.isExpectedAfterMaintenance(node, traffic)) {
       update.onLost(nowMillis);
-    } else if (CRASHES.contains(cause) && ExpectedSize.isExpected(node, traffic)) {
+    } else if (HistoryEntry.CRASHES.contains(cause) && ExpectedSize.isExpected(node, traffic)) {
       update.onLost(nowMillis);
       var session = before == null ? null : InstanceLifetime.sessionOf(node, before);
       long silentSince = ExpectedSize.silentSinceMillis(node, session, nowMillis);
@@ -319,13 +329,17 @@ final class CatalogEvents {
       String type,
       String cause,
       String detail) {
-    // A deletion has no time of its own.
-    Node written = actor != null ? actor : event.type() == Event.Type.DELETED ? null : event.node();
-    long atMillis = written == null ? nowMillis : written.stat().modifiedMillis();
+    long atMillis = millisOf(event);
     String bridge = Copies.bridgeOf(node);
     String by = actor != null ? actor.data().utf8() : bridge == null ? "" : "the bridge " + bridge;
     var instance = new TreeMap<>(Map.of(path.name(), endpoint(node)));
-    update.add(new HistoryEntry(atMillis, atMillis, type, cause, detail, by, 1, instance, true));
+    update.add(new HistoryEntry(atMillis, atMillis, type, cause, detail, by, 1, instance, true, revision, null));
+  }
+
+  private long millisOf(Event event) {
+    // A deletion has no time of its own.
+    Node written = actor != null ? actor : event.type() == Event.Type.DELETED ? null : event.node();
+    return written == null ? nowMillis : written.stat().modifiedMillis();
   }
 
   private static String endpoint(Node node) {

@@ -1,5 +1,6 @@
 package dev.muster.discovery.history;
 
+import org.jspecify.annotations.Nullable;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import java.util.Collections;
 import java.util.List;
@@ -15,6 +16,8 @@ import java.util.TreeMap;
  * @param actor who caused the events; empty if nobody did, or if the events differ in it
  * @param instances the address and port by id. A large entry lists only some.
  * @param isComplete whether it lists every instance that it counts
+ * @param revision the revision of the last event; 0 if it has none, or if that was not recorded
+ * @param edit what an event of the type {@link #SETTINGS} has changed; null if that is not known
  */
 public record HistoryEntry(
     long atMillis,
@@ -25,25 +28,50 @@ public record HistoryEntry(
     @JsonInclude(JsonInclude.Include.NON_EMPTY) String actor,
     int count,
     @JsonInclude(JsonInclude.Include.NON_EMPTY) SortedMap<String, String> instances,
-    boolean isComplete) {
+    boolean isComplete,
+    @JsonInclude(JsonInclude.Include.NON_DEFAULT) long revision,
+    @Nullable SettingsEdit edit) {
   /** An instance has registered. It has a cause if it does not serve yet. */
-  static final String ARRIVED = "arrived";
+  public static final String ARRIVED = "arrived";
 
   /** An instance has stopped serving, or is now out for another cause. */
-  static final String LEFT = "left";
+  public static final String LEFT = "left";
 
   /** An instance has begun to serve, for the first time or again. */
-  static final String SERVING = "serving";
+  public static final String SERVING = "serving";
 
-  static final String REMOVED = "removed";
-  static final String DEGRADED = "degraded";
-  static final String RESTORED = "restored";
-  static final String DISMISSED = "dismissed";
+  public static final String REMOVED = "removed";
+  public static final String DEGRADED = "degraded";
+  public static final String RESTORED = "restored";
+  public static final String DISMISSED = "dismissed";
+
+  /** The settings or the weight rules have changed. Such entries are never merged. */
+  public static final String SETTINGS = "settings";
+
+  /** The causes of a removal that mean a crash. */
+  static final List<String> CRASHES = List.of("expired", "disconnected", "failed", "ended");
 
   /** Returns an event of the service as a whole. */
   static HistoryEntry ofService(long atMillis, String type, String detail, String actor) {
     return new HistoryEntry(
-        atMillis, atMillis, type, "", detail, actor, 1, Collections.emptySortedMap(), true);
+        atMillis, atMillis, type, "", detail, actor, 1, Collections.emptySortedMap(), true, 0, null);
+  }
+
+  static HistoryEntry ofSettings(
+      long atMillis, String actor, long revision, @Nullable SettingsEdit edit) {
+    return new HistoryEntry(
+        atMillis, atMillis, SETTINGS, "", "", actor, 1, Collections.emptySortedMap(), true, revision, edit);
+  }
+
+  public boolean isSettings() {
+    return type.equals(SETTINGS);
+  }
+
+  /** Returns whether instances have failed or crashed, as opposed to being stopped on purpose. */
+  public boolean isFailure() {
+    return type.equals(REMOVED)
+        ? CRASHES.contains(cause)
+        : type.equals(LEFT) && List.of("critical", "warning", "silent", "kept").contains(cause);
   }
 
   boolean beginsServing() {
@@ -57,6 +85,7 @@ public record HistoryEntry(
   /** Returns whether a later event differs only in its instance, and follows soon. */
   boolean isRepeatedBy(HistoryEntry later) {
     return hasKindOf(later)
+        && !isSettings()
         && detail.equals(later.detail)
         && actor.equals(later.actor)
         && later.untilMillis - atMillis <= HistoryLimits.AT_ONCE_MILLIS;
@@ -88,12 +117,14 @@ public record HistoryEntry(
         actor.equals(later.actor) ? actor : "",
         count + later.count,
         both,
-        listsAll);
+        listsAll,
+        Math.max(revision, later.revision),
+        null);
   }
 
   /** Returns roughly the size of the stored JSON. */
   int estimateBytes() {
-    int bytes = 150 + detail.length() + actor.length();
+    int bytes = 170 + detail.length() + actor.length() + (edit == null ? 0 : edit.estimateBytes());
     for (var instance : instances.entrySet()) {
       bytes += instance.getKey().length() + instance.getValue().length() + 6;
     }

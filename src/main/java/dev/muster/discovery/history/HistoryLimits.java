@@ -15,11 +15,20 @@ public final class HistoryLimits {
   /** How long too few instances must serve before it is more than a restart or a shutdown. */
   public static final long DEGRADED_AFTER_MILLIS = 20_000;
 
+  /** The usual upper bound of the time from an event to the write of its record. */
+  public static final long RECORDING_MILLIS = 1_500;
+
   /** Equal events within this time become one entry. */
   public static final long AT_ONCE_MILLIS = 10_000;
 
   public static final int ENTRIES_MAX = 100;
   public static final int SAMPLES_MAX = 100;
+
+  /** The changes of settings that a full history keeps. */
+  public static final int SETTINGS_ENTRIES_MIN = 10;
+
+  /** The old and new values in one change of settings. A larger one is recorded without them. */
+  public static final int EDIT_CHARS_MAX = 4_096;
 
   /** The ids and addresses that one entry lists. It only counts further instances. */
   public static final int LISTED_CHARS_MAX = 2_048;

@@ -17,6 +17,8 @@ public final class HistoryWording {
           case HistoryEntry.DEGRADED -> "The service is degraded";
           case HistoryEntry.RESTORED -> "The service is no longer degraded";
           case HistoryEntry.DISMISSED -> "The crashed instances are no longer expected";
+          case HistoryEntry.SETTINGS ->
+              entry.edit() != null && entry.edit().changesWeights() ? "Weights changed" : "Settings changed";
           default -> entry.type();
         };
     String why =

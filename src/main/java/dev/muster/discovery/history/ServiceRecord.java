@@ -111,6 +111,23 @@ public record ServiceRecord(
     return record == null ? null : record.stat().modifiedMillis();
   }
 
+  /** Returns the same for all services of a namespace that have a history, by name. */
+  public static Map<String, Long> lastWritesMillis(State state, String namespace) {
+    Map<String, Long> found = new TreeMap<>();
+    state.tree().children(ALL.child(namespace)).forEach((name, node) -> {
+      if (isCurrent(state, namespace, node)) {
+        found.put(name, node.stat().modifiedMillis());
+      }
+    });
+    return found;
+  }
+
+  /** Returns a revision up to which all records have every event. */
+  public static long completeRevision(State state) {
+    Node all = state.tree().find(ALL);
+    return all == null ? 0 : Long.parseLong(all.data().utf8());
+  }
+
   /** Returns the record of the service at a path, which is empty if there is none. */
   public static ServiceRecord of(State state, Path service) {
     Node node = findNode(state, service);

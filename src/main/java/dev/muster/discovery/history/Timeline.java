@@ -76,8 +76,16 @@ final class Timeline {
     }
   }
 
-  /** Merges two entries, or drops the oldest if no two are of one kind. */
+  /**
+   * Merges two entries, or drops the oldest if no two are of one kind. Changes of settings cannot
+   * be merged, so old ones go first.
+   */
   private void dropAnEntry(int listedCharsMax) {
+    List<HistoryEntry> edits = entries.stream().filter(HistoryEntry::isSettings).toList();
+    if (edits.size() > HistoryLimits.SETTINGS_ENTRIES_MIN) {
+      entries.remove(edits.getFirst());
+      return;
+    }
     Map<List<String>, Integer> lastOfKind = new HashMap<>();
     int first = -1;
     int second = 0;
@@ -86,6 +94,7 @@ final class Timeline {
       HistoryEntry entry = entries.get(i);
       Integer previous = lastOfKind.put(List.of(entry.type(), entry.cause()), i);
       if (previous != null
+          && !entry.isSettings()
           && entry.untilMillis() - entries.get(previous).atMillis() < shortestMillis) {
         shortestMillis = entry.untilMillis() - entries.get(previous).atMillis();
         first = previous;

@@ -1,5 +1,7 @@
 package dev.muster.discovery.registration;
 
+import dev.muster.error.ErrorCode;
+import dev.muster.error.MusterException;
 import static dev.muster.concurrent.Blocking.awaitUncancellably;
 import static dev.muster.discovery.DiscoveryLimits.MAINTENANCE_BYTES_MAX;
 import static java.util.concurrent.CompletableFuture.supplyAsync;
@@ -154,6 +156,19 @@ public final class HostMaintenance {
       throw DiscoveryErrors.unknownHost(address);
     }
     return result;
+  }
+
+  /** Ends a maintenance, or fails unless this revision has been the last to write it. */
+  public Updated end(String address, long expectedRevision) {
+    Path path = path(address);
+    List<Guard> unchanged = List.of(new Guard.Modified(path, expectedRevision));
+    List<Change> deletion = List.of(new Change.Delete(path));
+    if (awaitUncancellably(RetryLoop.commit(store, DiscoveryErrors.CONFLICTS, unchanged, deletion))
+        .isRetry()) {
+      throw new MusterException(
+          ErrorCode.REVISION_CONFLICT, "The maintenance of " + address + " has just changed.");
+    }
+    return updateInstances(path.name(), null, new Guard.Absent(path));
   }
 
   /**

@@ -130,13 +130,7 @@ public class SettingsService {
         String.join("/", key.address().segments()),
         before.weights().equals(after.weights())
             ? Map.of()
-            : Map.of("weightsBefore", weights(before), "weights", weights(after)));
-  }
-
-  private static String weights(ServiceSettings settings) {
-    return settings.weights().stream()
-        .map(rule -> rule.weight() + " for " + (rule.where().isAll() ? "all" : rule.where()))
-        .collect(Collectors.joining("; "));
+            : Map.of("weightsBefore", before.describeWeights(), "weights", after.describeWeights()));
   }
 
   private ServiceSettingsStore fenced(Call call) {

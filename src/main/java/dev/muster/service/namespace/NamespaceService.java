@@ -99,7 +99,7 @@ public class NamespaceService {
             () -> {
               call.recordAuditDetails(
                   Action.NAMESPACE_PUT, "namespaces/" + name, auditDetails(settings));
-              return namespaces.put(name, settings, precondition);
+              return namespaces.put(name, settings, precondition, call.publication());
             },
             result -> {
               WriteResult.Written written = WriteResults.written(result);

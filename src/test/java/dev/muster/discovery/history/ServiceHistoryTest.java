@@ -81,6 +81,7 @@ class ServiceHistoryTest extends HistoryFixture {
         List.of(
             "cart-1,cart-2 Registered",
             "cart-1 Stopped serving: in maintenance (new disk) by ann",
+            "Weights changed by ci",
             "cart-2 Stopped serving: weight 0 by ci",
             "cart-1 Removed: another process took over its ID (10.0.0.8:80)",
             "cart-1 Registered",

@@ -1,5 +1,8 @@
 package dev.muster.service.config.history;
 
+import dev.muster.config.change.ForcedUndo;
+import java.util.Map;
+import dev.muster.service.ServiceOperation;
 import dev.muster.access.permission.Address;
 import dev.muster.access.permission.Verb;
 import dev.muster.config.ListPage;
@@ -190,6 +193,7 @@ public class HistoryService {
     return rollBack(
         call,
         namespace,
+        Point.ofRevision(revision - 1),
         rollback -> rollback.undo(revision),
         RollbackHarms.ofUndo(),
         "the state before revision " + revision,
@@ -214,6 +218,7 @@ public class HistoryService {
     return rollBack(
         call,
         namespace,
+        point,
         rollback -> rollback.to(point, application, withShared),
         RollbackHarms.toPoint(application),
         "the state at " + point,
@@ -234,6 +239,7 @@ public class HistoryService {
   private Uni<Versioned<Transfer>> rollBack(
       Call call,
       String namespace,
+      Point point,
       Function<Rollback, List<ItemChange>> target,
       HarmRule rule,
       String origin,
@@ -252,23 +258,24 @@ public class HistoryService {
                 : denial;
           }
         };
-    return call.perform(rollbackAction(options))
-        .requiringWithin(Verb.PUBLISH, items)
-        .requiringWithin(Verb.READ, items)
-        .run(() ->
-            submit(
-                call,
-                namespace,
-                state ->
-                    target.apply(
-                        new Rollback(
-                            state,
-                            namespace,
-                            authorizer,
-                            new VisibleApplications(call, state, namespace)::includes)),
-                rule,
-                origin,
-                options));
+    Function<State, List<ItemChange>> rollback =
+        state -> {
+          var applications = new VisibleApplications(call, state, namespace);
+          var found = target.apply(new Rollback(state, namespace, authorizer, applications::includes));
+          if (options.isForced()) {
+            ForcedUndo.check(state, namespace, point, found);
+          }
+          return found;
+        };
+    ServiceOperation operation =
+        call.perform(rollbackAction(options))
+            .requiringWithin(Verb.PUBLISH, items)
+            .requiringWithin(Verb.READ, items);
+    if (options.isForced()) {
+      operation.requiring(Verb.ADMIN, Addresses.namespace(namespace));
+      call.recordAuditDetails(operation.action(), "namespaces/" + namespace, Map.of("force", "true"));
+    }
+    return operation.run(() -> submit(call, namespace, rollback, rule, origin, options));
   }
 
   private static Action rollbackAction(ChangeOptions options) {

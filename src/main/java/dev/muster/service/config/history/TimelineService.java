@@ -1,5 +1,17 @@
 package dev.muster.service.config.history;
 
+import dev.muster.service.watch.BlockingQueries;
+import dev.muster.subscription.ClusterSubscriptions;
+import dev.muster.service.timeline.EntryKind;
+import dev.muster.store.namespace.NamespaceNodes;
+import dev.muster.subscription.ServiceConsumer;
+import dev.muster.discovery.history.ServiceRecord;
+import dev.muster.subscription.SubscriptionListing;
+import dev.muster.service.timeline.Timeline;
+import dev.muster.service.timeline.TimelineEntry;
+import static dev.muster.concurrent.Blocking.await;
+import static dev.muster.concurrent.Blocking.computeOnWorker;
+
 import dev.muster.config.ListPage;
 import dev.muster.config.application.Application;
 import dev.muster.config.application.ApplicationIndex;
@@ -52,15 +64,19 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Lists the changes of a namespace or an application. */
+/** Shows a caller the {@link Timeline} of a namespace or an application, or only its changes. */
 @Singleton
 public class TimelineService {
   /** The items that one change lists. */
   private static final int ITEMS_MAX = 100;
 
   private final NamespaceQueries lists;
+  private final BlockingQueries queries;
+  private final ClusterSubscriptions subscriptions;
 
-  TimelineService(NamespaceQueries lists) {
+  TimelineService(NamespaceQueries lists, BlockingQueries queries, ClusterSubscriptions subscriptions) {
+    this.queries = queries;
+    this.subscriptions = subscriptions;
     this.lists = lists;
   }
 
@@ -82,6 +98,7 @@ public class TimelineService {
       @Nullable String canaryAt,
       String origin,
       boolean rollback,
+      @Nullable Boolean forced,
       String outcome,
       boolean untried,
       @Nullable String why,
@@ -103,6 +120,69 @@ public class TimelineService {
       @Nullable String unified,
       @Nullable String whyNoDiff) {}
 
+  public record TimelineEventPage(
+      String namespace, List<TimelineEvent> entries, @Nullable String next, @Nullable Boolean filtered) {}
+
+  /** An entry of any kind. */
+  public record TimelineEvent(
+      EntryKind kind,
+      @Nullable Long revision,
+      String at,
+      @Nullable String actor,
+      @Nullable String service,
+      String summary,
+      @Nullable String before,
+      @Nullable String after,
+      @Nullable String undo,
+      boolean mayUndo,
+      @Nullable TimelineChange change) {}
+
+  /** Lists the entries of all kinds. Only the nodes' memory knows who watches which service. */
+  public Uni<Versioned<TimelineEventPage>> listAll(
+      Call call, String namespace, TimelineFilter filter, boolean diff, Cursor cursor, ReadOptions options) {
+    Timeline.Position start = position(cursor);
+    String app = filter.app;
+    return call.list(Addresses.namespace(NamespaceChecks.requireName(namespace)))
+        .runBlocking(() -> {
+          State state = await(queries.state(call, options));
+          NamespaceChecks.requireExists(state, namespace);
+          var consumers =
+              app == null ? null : await(subscriptions.consumers(NamespaceNodes.services(namespace)));
+          Visibility items = call.visibility(Addresses.configs(namespace));
+          Visibility services = call.visibility(Addresses.services(namespace));
+          return computeOnWorker(() -> {
+            var builder = new PageBuilder(call, state, namespace, items, diff);
+            Timeline timeline =
+                app == null || consumers == null
+                    ? Timeline.ofNamespace(state, namespace)
+                    : builder.timelineOf(app, consumers);
+            Timeline.Slice slice =
+                timeline.visibleTo(items, services).between(filter.since, filter.until).page(start, cursor.limit());
+            Timeline.Position next = slice.next();
+            var page =
+                new TimelineEventPage(
+                    namespace,
+                    builder.describeAll(slice.entries()),
+                    next == null ? null : cursor.next(next.belowRevision() + "/" + next.beforeMillis()),
+                    items.isFiltered() ? items.flag() : services.flag());
+            return Versioned.at(state.revision(), page).largeIf(true);
+          });
+        });
+  }
+
+  private static Timeline.Position position(Cursor cursor) {
+    if (cursor.after().isEmpty()) {
+      return Timeline.Position.START;
+    }
+    try {
+      String[] parts = cursor.after().split("/", 2);
+      return new Timeline.Position(Long.parseLong(parts[0]), Long.parseLong(parts[parts.length - 1]));
+    } catch (NumberFormatException malformed) {
+      throw Cursor.invalid();
+    }
+  }
+
+  /** Lists or long-polls only the changes of items. */
   public Uni<Versioned<TimelinePage>> list(
       Call call,
       String namespace,
@@ -111,9 +191,7 @@ public class TimelineService {
       Cursor cursor,
       ReadOptions options) {
     NamespaceChecks.requireName(namespace);
-    if (!cursor.after().matches("\\d{0,18}")) {
-      throw Cursor.invalid();
-    }
+    long belowRevision = position(cursor).belowRevision();
     return call.list(Addresses.configs(namespace))
         .run(() ->
             lists.poll(
@@ -125,10 +203,11 @@ public class TimelineService {
                     Rollouts.path(namespace), ChangeRecord.path(namespace), Bake.path(namespace)),
                 (state, version, visibility) ->
                     new PageBuilder(call, state, namespace, visibility, diff)
-                        .build(filter, cursor)));
+                        .build(filter, belowRevision, cursor)));
   }
 
   private static final class PageBuilder {
+    private final Call call;
     private final State state;
     private final String namespace;
     private final Visibility visibility;
@@ -137,6 +216,7 @@ public class TimelineService {
     private int diffCharsLeft = RequestLimits.TRANSFER_DIFF_CHARS_MAX;
 
     PageBuilder(Call call, State state, String namespace, Visibility visibility, boolean diff) {
+      this.call = call;
       this.state = state;
       this.namespace = namespace;
       this.visibility = visibility;
@@ -144,7 +224,7 @@ public class TimelineService {
       this.showsDiffs = diff;
     }
 
-    TimelinePage build(TimelineFilter filter, Cursor cursor) {
+    TimelinePage build(TimelineFilter filter, long belowRevision, Cursor cursor) {
       Predicate<String> isListed = item -> visibility.includesItem(namespace, item);
       var timeline =
           new ChangeTimeline(
@@ -153,17 +233,8 @@ public class TimelineService {
               filter.app == null ? isListed : isListed.and(itemsOf(filter.app)::contains),
               filter.since,
               filter.until);
-      ListPage<Entry> page =
-          timeline.page(
-              cursor.after().isEmpty() ? Long.MAX_VALUE : Long.parseLong(cursor.after()),
-              cursor.limit());
-      Map<String, Set<String>> readers =
-          PlanReaders.of(
-              state,
-              namespace,
-              page.entries().stream()
-                  .flatMap(entry -> listedItems(entry).stream())
-                  .collect(Collectors.toSet()));
+      ListPage<Entry> page = timeline.page(belowRevision, cursor.limit());
+      Map<String, Set<String>> readers = readers(page.entries().stream());
       return new TimelinePage(
           namespace,
           page.entries().stream().map(entry -> describe(entry, readers)).toList(),
@@ -171,24 +242,47 @@ public class TimelineService {
           visibility.flag());
     }
 
-    /** Returns the items that an application reads, or would read if they existed. */
+    List<TimelineEvent> describeAll(List<TimelineEntry> entries) {
+      var readers = readers(entries.stream().flatMap(each -> Stream.ofNullable(each.change())));
+      return entries.stream()
+          .map(each ->
+              new TimelineEvent(
+                  each.kind(),
+                  each.revision() == 0 ? null : each.revision(),
+                  Instant.ofEpochMilli(each.millis()).toString(),
+                  each.actor().isEmpty() ? null : each.actor(),
+                  each.service(),
+                  each.summary(),
+                  each.before(),
+                  each.after(),
+                  each.undoCommand(namespace),
+                  each.undo() != null && each.undo().isAllowed(call, namespace),
+                  each.change() == null ? null : describe(each.change(), readers)))
+          .toList();
+    }
+
+    private Map<String, Set<String>> readers(Stream<Entry> changes) {
+      return PlanReaders.of(
+          state,
+          namespace,
+          changes.flatMap(entry -> listedItems(entry).stream()).collect(Collectors.toSet()));
+    }
+
+    /** An application without files still has a timeline if its service has a history. */
+    Timeline timelineOf(String application, SubscriptionListing<ServiceConsumer> consumers) {
+      boolean isService =
+          ServiceRecord.lastWritesMillis(state, namespace).containsKey(application)
+              && applications.includes(application);
+      Set<String> items =
+          isService ? Timeline.itemsOf(state, namespace, application) : itemsOf(application);
+      return Timeline.ofApplication(state, namespace, application, items, consumers);
+    }
+
+    /** Returns an application's items, or fails if the caller knows of no such application. */
     private Set<String> itemsOf(String application) {
-      Set<String> absent =
-          Releases.changedAfter(state, namespace, 0).collect(Collectors.toCollection(HashSet::new));
-      ChangeRollout.list(state, namespace).forEach(rollout -> absent.addAll(rollout.itemNames()));
-      ChangeRecord.newestFirst(state, namespace)
-          .filter(node -> !ChangeRecord.hasReleases(node))
-          .forEach(node -> absent.addAll(ChangeRecord.read(node).items()));
-      absent.removeIf(item -> Configs.find(state, namespace, item) != null);
-      Application known = ApplicationIndex.of(state, namespace).find(application);
-      Set<String> items = new HashSet<>(known == null ? List.of() : known.files());
-      PlanReaders.of(state, namespace, absent)
-          .forEach((item, readers) -> {
-            if (readers.contains(application)) {
-              items.add(item);
-            }
-          });
-      if ((known == null && items.isEmpty()) || !applications.includes(application)) {
+      Set<String> items = Timeline.itemsOf(state, namespace, application);
+      if ((items.isEmpty() && ApplicationIndex.of(state, namespace).find(application) == null)
+          || !applications.includes(application)) {
         throw new MusterException(
             ErrorCode.UNKNOWN_APPLICATION,
             "Namespace '%s' has no application '%s'.".formatted(namespace, application));
@@ -224,6 +318,7 @@ public class TimelineService {
           canaryMillis == null ? null : Instant.ofEpochMilli(canaryMillis).toString(),
           origin.kind().text(),
           entry.releases().values().stream().anyMatch(Release::isRollback),
+          record.forced() ? true : null,
           entry.outcome().text(),
           canary != null && canary.end() == ChangeRecord.End.UNTRIED,
           canary == null || canary.reason().isEmpty() || !seesAll

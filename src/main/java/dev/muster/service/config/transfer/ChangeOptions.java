@@ -14,6 +14,7 @@ import org.jspecify.annotations.Nullable;
  * @param canary the rollout for changed contents; null to publish to all clients at once
  * @param allowsDefault whether the namespace's default rollout applies if there is no canary
  * @param seenRevision the revision of the dry run that the caller has approved, or null
+ * @param isForced whether a rollback is published despite approvals and freezes
  */
 public record ChangeOptions(
     boolean dryRun,
@@ -22,10 +23,11 @@ public record ChangeOptions(
     @Nullable RolloutPlan canary,
     boolean allowsDefault,
     WriteOptions write,
-    @Nullable Long seenRevision) {
+    @Nullable Long seenRevision,
+    boolean isForced) {
   public ChangeOptions(
       boolean dryRun, boolean diff, ReviewMode review, @Nullable RolloutPlan canary) {
-    this(dryRun, diff, review, canary, false, WriteOptions.NONE, null);
+    this(dryRun, diff, review, canary, false, WriteOptions.NONE, null, false);
   }
 
   /**
@@ -33,11 +35,15 @@ public record ChangeOptions(
    */
   public ChangeOptions withDefaultRollout(State state, String namespace) {
     var plan = allowsDefault && canary == null ? DefaultRollout.of(state, namespace) : canary;
-    return new ChangeOptions(dryRun, diff, review, plan, allowsDefault, write, seenRevision);
+    return new ChangeOptions(dryRun, diff, review, plan, allowsDefault, write, seenRevision, isForced);
   }
 
   public ChangeOptions withSeenRevision(long revision) {
-    return new ChangeOptions(dryRun, diff, review, canary, allowsDefault, write, revision);
+    return new ChangeOptions(dryRun, diff, review, canary, allowsDefault, write, revision, isForced);
+  }
+
+  public ChangeOptions forced() {
+    return new ChangeOptions(dryRun, diff, review, canary, allowsDefault, write, seenRevision, true);
   }
 
   /** Returns whether only the default rollout keeps these changes from being published at once. */

@@ -1,5 +1,6 @@
 package dev.muster.service.config.transfer;
 
+import dev.muster.config.review.ChangeRule;
 import dev.muster.config.RejectedWriteException;
 import dev.muster.config.WriteResult.Rejected;
 import dev.muster.config.change.Blocker;
@@ -106,6 +107,7 @@ public class ChangeService {
             .withOrigin(origin)
             .withInitiator(new CallInitiator(call, write, state, namespace))
             .withRule(rule)
+            .withReviewStatus(options.isForced() ? ChangeRule.ReviewStatus.FORCED : ChangeRule.ReviewStatus.NONE)
             .withEndsRollouts(write.endsRollouts())
             .withReveal(item -> SecretAccess.tryReveal(call, new ItemKey(namespace, item)));
     var route =

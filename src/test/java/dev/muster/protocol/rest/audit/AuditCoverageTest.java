@@ -82,7 +82,7 @@ class AuditCoverageTest {
           transferLeadership addClusterMember promoteClusterMember removeClusterMember \
           putBridge previewBridge syncBridge deleteBridge supersedeNamespace resumeNamespace \
           putSource previewSource syncSource notifySource deleteSource testWebhook \
-          endBake dismissOutage endProtection endProtectionOfZone changePassword \
+          endBake undoTimelineEntry dismissOutage endProtection endProtectionOfZone changePassword \
           continueApplicationRestarts resendWebhookDelivery\
           """
               .split(" ", -1));

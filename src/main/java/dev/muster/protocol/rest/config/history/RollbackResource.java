@@ -72,16 +72,25 @@ public class RollbackResource {
           @Nullable String app,
       @Parameter(description = "With `app`, `false` leaves the shared files as they are") @RestQuery
           @Nullable Boolean shared,
+      @Parameter(
+              description =
+                  "Publishes despite approvals and freezes. Requires `admin`, and undoes only the namespace's latest change, within a day, unless that is a secret's")
+          @RestQuery
+          boolean force,
       @BeanParam ChangeParams change,
       @BeanParam Attribution attribution) {
     boolean withShared = !Boolean.FALSE.equals(shared);
     if (!withShared && app == null) {
       throw MusterException.invalidParameter("shared", "needs 'app' and 'to'");
     }
+    if (force && !change.options().isDirect()) {
+      throw MusterException.invalidParameter("force", "cannot be combined with a review or a canary");
+    }
+    ChangeOptions asked = force ? change.options().forced() : change.options();
     ChangeOptions options =
         precondition() instanceof Precondition.Modified seen
-            ? change.options().withSeenRevision(seen.revision())
-            : change.options();
+            ? asked.withSeenRevision(seen.revision())
+            : asked;
     UnaryOperator<Versioned<Transfer>> tag =
         result -> options.dryRun() ? result.withVersion(result.revision()) : result;
     if (to != null && revision == null) {

@@ -45,24 +45,10 @@ public class TimelineResource {
           "Has the changes that have reached clients, also as a canary. To go back to one, pass its `revision` to `rollback` as `to`.")
   public Uni<Versioned<TimelinePage>> list(
       @RestPath String namespace,
-      @Parameter(description = "Lists only the items of this application, including shared ones")
-          @RestQuery
-          @Nullable String app,
-      @Parameter(
-              description = "Starts after this revision, or a time such as `2027-01-31T14:00:00Z`")
-          @RestQuery
-          @Nullable String since,
-      @Parameter(description = "Ends with this revision or time") @RestQuery @Nullable String until,
-      @Parameter(description = "Includes a diff of each text item in `unified`") @RestQuery
-          boolean diff,
+      @BeanParam TimelineParams part,
       @BeanParam PageParams page,
       @BeanParam PollParams poll) {
-    var filter =
-        new TimelineFilter(
-            app,
-            since == null ? null : Point.parse("since", since),
-            until == null ? null : Point.parse("until", until));
-    return timeline.list(call(), namespace, filter, diff, page.cursor(), poll.options());
+    return timeline.list(call(), namespace, part.filter(), part.diff(), page.cursor(), poll.options());
   }
 
   @DELETE

@@ -73,7 +73,8 @@ public record ChangeParams(
         canary,
         allowsDefault,
         new WriteOptions(checks.toUpdate().onlySkipsBake(), hasNoSteps, hasNoSteps, allow.harms()),
-        null);
+        null,
+        false);
   }
 
   private @Nullable RolloutPlan canary() {
