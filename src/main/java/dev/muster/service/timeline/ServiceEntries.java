@@ -51,7 +51,7 @@ public final class ServiceEntries {
             .filter(each -> each.isSettings() && each.revision() != 0)
             .map(HistoryEntry::revision)
             .collect(Collectors.toSet());
-    Map<String, String> states = new HashMap<>();
+    Map<String, HistoryEntry> previous = new HashMap<>();
     List<TimelineEntry> entries = new ArrayList<>();
     for (int i = 0; i < all.size(); i++) {
       HistoryEntry each = all.get(i);
@@ -59,9 +59,9 @@ public final class ServiceEntries {
       if (each.isSettings()) {
         entries.add(ofSettings(each, later));
       } else if (!each.instances().isEmpty() && !edits.contains(each.revision())) {
-        entries.add(ofInstances(each, states, later));
+        entries.add(ofInstances(each, previous, later));
       }
-      each.instances().keySet().forEach(id -> states.put(id, stateAfter(each)));
+      each.instances().keySet().forEach(id -> previous.put(id, each));
     }
     entries.sort(TimelineEntry.NEWEST_FIRST);
     return entries;
@@ -82,14 +82,18 @@ public final class ServiceEntries {
         restoreSettings(event.revision(), edit, later));
   }
 
-  /** Describes an event of instances, given the state in which earlier ones have left each. */
+  /** Describes an event of instances, given the previous event of each. */
   private TimelineEntry ofInstances(
-      HistoryEntry event, Map<String, String> states, List<HistoryEntry> later) {
-    EntryKind kind = kindOf(event);
+      HistoryEntry event, Map<String, HistoryEntry> previous, List<HistoryEntry> later) {
     Set<String> ids = event.instances().keySet();
+    EntryKind kind =
+        ids.stream().allMatch(id -> isStartOrStop(event, id, previous.get(id), later))
+            ? EntryKind.DEPLOYMENT
+            : kindOf(event);
     String before =
         ids.stream()
-            .flatMap(id -> Stream.ofNullable(states.get(id)))
+            .flatMap(id -> Stream.ofNullable(previous.get(id)))
+            .map(ServiceEntries::stateAfter)
             .distinct()
             .collect(Collectors.joining(" or "));
     // A full history merges separate actions, which nobody would want to undo together.
@@ -119,6 +123,24 @@ public final class ServiceEntries {
     return new TimelineEntry(
         kind, event.revision(), event.atMillis(), event.untilMillis(), event.actor(), path.name(),
         summary, before, after, undo, null);
+  }
+
+  /**
+   * Returns whether a new instance has begun to serve, or an old one was drained by whoever
+   * then deregistered it. Every orderly deployment does both.
+   */
+  private static boolean isStartOrStop(
+      HistoryEntry event, String id, @Nullable HistoryEntry previous, List<HistoryEntry> later) {
+    if (event.type().equals(HistoryEntry.SERVING)) {
+      return previous != null && previous.type().equals(HistoryEntry.ARRIVED) && event.actor().isEmpty();
+    }
+    return event.type().equals(HistoryEntry.LEFT)
+        && event.cause().equals("drained")
+        && later.stream()
+            .filter(each -> each.instances().containsKey(id))
+            .findFirst()
+            .filter(next -> next.cause().equals("deregistered") && next.actor().equals(event.actor()))
+            .isPresent();
   }
 
   private EntryKind kindOf(HistoryEntry event) {

@@ -172,6 +172,7 @@ class TimelineEntriesTest extends HistoryFixture {
     start(1, 2);
     publish("orders.yml", "a: 1");
     publish("cart.yml", "a: 1");
+    drains.begin(key(1), ANN).join();
     deregister(1);
     advance(HistoryLimits.AT_ONCE_MILLIS + 1_000);
     deregister(2);

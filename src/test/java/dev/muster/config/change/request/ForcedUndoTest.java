@@ -70,7 +70,7 @@ class ForcedUndoTest extends PipelineFixture {
 
   @Test
   void aSecretNeedsItsApprovals() {
-    var secret = MetadataChange.NONE.withSecret(true);
+    var secret = new MetadataChange(null, null, null, true);
     put("db.yml", "application/yaml", "password: old", secret);
     put("db.yml", "application/yaml", "password: new", secret);
 
