@@ -1,5 +1,7 @@
 package dev.muster.cli.change;
 
+import io.restassured.RestAssured;
+import io.restassured.specification.RequestSpecification;
 import java.io.IOException;
 import java.time.Instant;
 import com.fasterxml.jackson.databind.JsonNode;
@@ -56,6 +58,10 @@ class IncidentTest extends CliFixture {
     Run run = exits(exit, line.split(" ", -1));
     environment.put("MUSTER_TOKEN", admin);
     return run;
+  }
+
+  private static RequestSpecification as(String token) {
+    return RestAssured.given().header("Authorization", "Bearer " + token).contentType("application/json");
   }
 
   private String token(String name, String verbs, String on) {
