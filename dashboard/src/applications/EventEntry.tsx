@@ -46,7 +46,12 @@ export function EventEntry({ namespace, event }: { namespace: string; event: Tim
       </p>
       <Values event={event} />
       {isUndoing && revision !== undefined && (
-        <UndoDialog namespace={namespace} event={event} revision={revision} onClose={() => setUndoing(false)} />
+        <UndoDialog
+          namespace={namespace}
+          event={event}
+          revision={revision}
+          onClose={() => setUndoing(false)}
+        />
       )}
     </li>
   );

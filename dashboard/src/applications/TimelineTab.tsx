@@ -34,7 +34,9 @@ const EXPANDED_MAX = 5;
 type Rollback = "to" | "own" | "one";
 
 const isShared = (application: Application | undefined, item: string) =>
-  application !== undefined && !application.items.includes(item) && !item.startsWith(`${application.name}/`);
+  application !== undefined &&
+  !application.items.includes(item) &&
+  !item.startsWith(`${application.name}/`);
 const scrollTo = (entry: HTMLElement | null) => entry?.scrollIntoView({ block: "nearest" });
 const stands = (change: Change) => isPublished(change) && change.outcome !== "rolled-back";
 
@@ -77,7 +79,10 @@ export function TimelineTab({
     const own = since.filter((item) => !isShared(application, item));
     // A user who may roll back all files gets this choice from the server's verdict.
     const offersOwn =
-      application !== undefined && inTheWay.length > 0 && own.length > 0 && !own.some((item) => inTheWay.includes(item));
+      application !== undefined &&
+      inTheWay.length > 0 &&
+      own.length > 0 &&
+      !own.some((item) => inTheWay.includes(item));
     const button = (kind: Rollback, text: string, variant: "secondary" | "link") => (
       <Button size="sm" variant={variant} onClick={() => setDialog({ kind, change })}>
         {text}
@@ -108,30 +113,43 @@ export function TimelineTab({
           <div className="application-stack">
             {entries.length === 0 && <p className="muster-subtle">No changes are retained.</p>}
             <ol className="application-timeline" aria-label="Timeline">
-              {entries.map(({ change, ...event }) => change === undefined ? (
-                <EventEntry key={[event.revision, event.at, event.service, event.summary].join(" ")} namespace={namespace} event={event} />
-              ) : (
-                <li
-                  key={`${change.revision} ${change.outcome} ${change.items[0]?.name}`}
-                  {...(revisionOf(change) === selected && { ref: scrollTo, "aria-current": true })}
-                >
-                  <div className="application-heading">
-                    <time dateTime={change.at}>{timeOf(change)}</time>
-                    <ConfigStatus status={change.outcome} />
-                    {change.rollback && <Label isCompact>{change.forced ? "forced rollback" : "rollback"}</Label>}
-                    <AllowedLabels allowed={change.allowed} />
-                    <b className="muster-message">{subjectOf(change.message)}</b>
-                    <span className="muster-spacer" />
-                    {actionsOf(change, changes.slice(0, changes.indexOf(change)))}
-                  </div>
-                  <Details
+              {entries.map(({ change, ...event }) =>
+                change === undefined ? (
+                  <EventEntry
+                    key={[event.revision, event.at, event.service, event.summary].join(" ")}
                     namespace={namespace}
-                    application={application}
-                    change={change}
-                    startsOpen={changes.indexOf(change) < EXPANDED_MAX || revisionOf(change) === selected}
+                    event={event}
                   />
-                </li>
-              ))}
+                ) : (
+                  <li
+                    key={`${change.revision} ${change.outcome} ${change.items[0]?.name}`}
+                    {...(revisionOf(change) === selected && {
+                      ref: scrollTo,
+                      "aria-current": true,
+                    })}
+                  >
+                    <div className="application-heading">
+                      <time dateTime={change.at}>{timeOf(change)}</time>
+                      <ConfigStatus status={change.outcome} />
+                      {change.rollback && (
+                        <Label isCompact>{change.forced ? "forced rollback" : "rollback"}</Label>
+                      )}
+                      <AllowedLabels allowed={change.allowed} />
+                      <b className="muster-message">{subjectOf(change.message)}</b>
+                      <span className="muster-spacer" />
+                      {actionsOf(change, changes.slice(0, changes.indexOf(change)))}
+                    </div>
+                    <Details
+                      namespace={namespace}
+                      application={application}
+                      change={change}
+                      startsOpen={
+                        changes.indexOf(change) < EXPANDED_MAX || revisionOf(change) === selected
+                      }
+                    />
+                  </li>
+                ),
+              )}
             </ol>
             {query.hasNextPage && (
               <Button
