@@ -1,8 +1,8 @@
 package dev.muster.backup;
 
-import dev.muster.config.item.Publication;
 import dev.muster.config.change.SchemaWriter;
 import dev.muster.config.history.Retention;
+import dev.muster.config.item.Publication;
 import dev.muster.config.review.ChangeRule;
 import dev.muster.config.schema.Schemas;
 import dev.muster.config.schema.Schemas.Schema;
@@ -44,7 +44,8 @@ public final class SettingsRestore {
    *     review or a canary must keep them, or it could turn reviews off without one
    * @param publication names the author of a change of those rules
    */
-  public SettingsRestore(ReplicatedStore store, String namespace, boolean keepsRule, Publication publication) {
+  public SettingsRestore(
+      ReplicatedStore store, String namespace, boolean keepsRule, Publication publication) {
     this.publication = publication;
     this.keepsRule = keepsRule;
     this.store = store;

@@ -1,7 +1,5 @@
 package dev.muster.cli;
 
-import dev.muster.cli.change.UndoCommand;
-import dev.muster.cli.discovery.WeightsCommand;
 import dev.muster.cli.access.AuditCommand;
 import dev.muster.cli.access.RoleCommands;
 import dev.muster.cli.access.TokenCommands;
@@ -15,6 +13,7 @@ import dev.muster.cli.change.ChangesCommand;
 import dev.muster.cli.change.RequestCommands;
 import dev.muster.cli.change.RollbackCommand;
 import dev.muster.cli.change.RolloutCommands;
+import dev.muster.cli.change.UndoCommand;
 import dev.muster.cli.cluster.BackupCommands;
 import dev.muster.cli.cluster.ClusterCommand;
 import dev.muster.cli.cluster.DoctorCommand;
@@ -37,6 +36,7 @@ import dev.muster.cli.discovery.DrainCommand;
 import dev.muster.cli.discovery.MaintenanceCommands;
 import dev.muster.cli.discovery.RegisterCommand;
 import dev.muster.cli.discovery.ServicesCommand;
+import dev.muster.cli.discovery.WeightsCommand;
 import dev.muster.cli.lock.LockCommand;
 import dev.muster.cli.migrate.BridgeCommands;
 import dev.muster.cli.migrate.CompareCommands;

@@ -119,7 +119,8 @@ class SettingsRestoreTest {
     saved = configure(Map.of("history.releases-max", "2"));
     new Namespaces(store).delete("n", true, new Precondition.None()).join();
     var steps =
-        new SettingsRestore(store, "n", false, Publication.ANONYMOUS).plan(store.local(), saved, BundleChanges.Mode.MERGE);
+        new SettingsRestore(store, "n", false, Publication.ANONYMOUS)
+            .plan(store.local(), saved, BundleChanges.Mode.MERGE);
 
     new Namespaces(store).ensure("n").join();
     steps.forEach(step -> step.write().run());

@@ -1,10 +1,10 @@
 package dev.muster.bridge.follow;
 
-import dev.muster.config.item.Publication;
 import dev.muster.config.ConfigLimits;
 import dev.muster.config.NamespaceAttributes;
 import dev.muster.config.change.NamespaceQuota;
 import dev.muster.config.history.Retention;
+import dev.muster.config.item.Publication;
 import dev.muster.config.namespace.Namespaces;
 import dev.muster.config.namespace.Namespaces.NamespaceUpdate;
 import dev.muster.config.review.ChangeRule;

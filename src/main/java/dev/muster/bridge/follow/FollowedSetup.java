@@ -80,7 +80,8 @@ final class FollowedSetup {
     var settings = FollowedSettings.of(state, namespace, setup.settings());
     settings.promoted(0); // Invalid settings must not fail the promotion later.
     List<Guard> guards = new ArrayList<>(List.of(ChangeRule.unchanged(state, namespace)));
-    List<Change> changes = new ArrayList<>(settings.put(state, namespace, settings.whileFollowing()));
+    List<Change> changes =
+        new ArrayList<>(settings.put(state, namespace, settings.whileFollowing()));
     Map<String, String> credentials = new TreeMap<>();
     List<FailoverGap> unencrypted = new ArrayList<>();
     FollowedWebhooks.check(setup.webhooks());

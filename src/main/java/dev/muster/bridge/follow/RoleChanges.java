@@ -123,7 +123,8 @@ public class RoleChanges {
       var settings = FollowedSettings.of(state, namespace, dormant.settings());
       long nowMillis = state.plausibleMillis(System.currentTimeMillis());
       changes.addAll(
-          settings.put(state, namespace, settings.promoted(nowMillis).minus(StandbyNodes.SUPERSEDED)));
+          settings.put(
+              state, namespace, settings.promoted(nowMillis).minus(StandbyNodes.SUPERSEDED)));
       Set<String> behind = target.backlogUpdate(state).applyTo(follow.backlog()).items();
       changes.addAll(activateSource(record, target, dormant, behind));
       changes.addAll(new FollowedWebhooks(record).promote(dormant));
@@ -271,7 +272,8 @@ public class RoleChanges {
         FollowedSettings.of(state, namespace, promoted == null ? Map.of() : promoted.ownSettings());
     List<Change> changes =
         new ArrayList<>(
-            settings.put(state, namespace, settings.withOtherGates().minus(StandbyNodes.SUPERSEDED)));
+            settings.put(
+                state, namespace, settings.withOtherGates().minus(StandbyNodes.SUPERSEDED)));
     String webhooks =
         setup.webhooks().stream()
             .map(SetupWebhook::name)
@@ -331,7 +333,10 @@ public class RoleChanges {
     var settings = FollowedSettings.of(record.state(), namespace, before.byName());
     List<Change> changes = new ArrayList<>(record.delete(StandbyNodes.demotion(namespace).name()));
     changes.addAll(
-        settings.put(record.state(), namespace, settings.withOtherGates().plus(StandbyNodes.SUPERSEDED, "true")));
+        settings.put(
+            record.state(),
+            namespace,
+            settings.withOtherGates().plus(StandbyNodes.SUPERSEDED, "true")));
     return Collections.unmodifiableList(changes);
   }
 }

@@ -20,7 +20,9 @@ import picocli.CommandLine.Option;
     name = "changes",
     description = "List the changes, deployments, outages and operators' actions, newest first.")
 public final class ChangesCommand implements Callable<Integer> {
-  @Option(names = "--app", description = "Only this application, its shared items and the services that it watches.")
+  @Option(
+      names = "--app",
+      description = "Only this application, its shared items and the services that it watches.")
   @Nullable String app;
 
   @Option(names = "--since", paramLabel = "POINT", description = "Start after this. " + Points.HELP)
@@ -91,7 +93,8 @@ public final class ChangesCommand implements Callable<Integer> {
   static String describe(JsonNode entry) {
     String summary = entry.path("summary").asText();
     return entry.has("before")
-        ? "%s [%s -> %s]".formatted(summary, entry.path("before").asText(), entry.path("after").asText())
+        ? "%s [%s -> %s]"
+            .formatted(summary, entry.path("before").asText(), entry.path("after").asText())
         : summary;
   }
 
@@ -100,7 +103,16 @@ public final class ChangesCommand implements Callable<Integer> {
     boolean hasAllowed = rows.valueStream().anyMatch(row -> row.has("allowed"));
     return Terminal.table(
         rows,
-        Stream.of("revision", "at", "origin", "outcome", "authors", "subject", "allowed", "undo", "message")
+        Stream.of(
+                "revision",
+                "at",
+                "origin",
+                "outcome",
+                "authors",
+                "subject",
+                "allowed",
+                "undo",
+                "message")
             .filter(column -> hasAllowed || !column.equals("allowed"))
             .toArray(String[]::new));
   }

@@ -1,6 +1,5 @@
 package dev.muster.cli.change;
 
-import dev.muster.cli.plan.ForceOption;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.muster.cli.api.ApiRequest;
 import dev.muster.cli.api.CliException;
@@ -9,6 +8,7 @@ import dev.muster.cli.output.HarmText;
 import dev.muster.cli.output.Terminal;
 import dev.muster.cli.plan.AllowOption;
 import dev.muster.cli.plan.AttributionOptions;
+import dev.muster.cli.plan.ForceOption;
 import dev.muster.cli.plan.PlanOptions;
 import dev.muster.cli.plan.PlanText;
 import dev.muster.cli.wait.ChangeWait;

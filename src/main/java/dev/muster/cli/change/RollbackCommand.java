@@ -1,11 +1,11 @@
 package dev.muster.cli.change;
 
-import dev.muster.cli.plan.ForceOption;
 import dev.muster.cli.api.ApiRequest;
 import dev.muster.cli.api.ConnectionOptions;
 import dev.muster.cli.api.Points;
 import dev.muster.cli.output.Terminal;
 import dev.muster.cli.plan.AttributionOptions;
+import dev.muster.cli.plan.ForceOption;
 import dev.muster.cli.plan.PlanOptions;
 import java.io.IOException;
 import java.util.concurrent.Callable;
@@ -52,6 +52,7 @@ public final class RollbackCommand implements Callable<Integer> {
             .param("to", Points.resolve(to))
             .param("app", app)
             .param("shared", keepsShared ? "false" : null);
-    return force.run(attribution.applyTo(request), each -> plan.runRollback(connection, terminal, each));
+    return force.run(
+        attribution.applyTo(request), each -> plan.runRollback(connection, terminal, each));
   }
 }

@@ -1,20 +1,19 @@
 package dev.muster.cli.change;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import dev.muster.cli.api.ApiClient;
 import dev.muster.cli.api.ApiRequest;
-import dev.muster.cli.plan.AttributionOptions;
-import java.util.concurrent.Callable;
 import dev.muster.cli.api.CliException;
 import dev.muster.cli.api.ConnectionOptions;
 import dev.muster.cli.api.ExitCodes;
-import dev.muster.cli.plan.ForceOption;
-import java.io.IOException;
-import com.fasterxml.jackson.databind.JsonNode;
-import dev.muster.cli.plan.PlanOptions;
 import dev.muster.cli.output.Terminal;
+import dev.muster.cli.plan.AttributionOptions;
+import dev.muster.cli.plan.ForceOption;
+import dev.muster.cli.plan.PlanOptions;
+import java.io.IOException;
+import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 @Command(
@@ -59,7 +58,8 @@ public final class UndoCommand implements Callable<Integer> {
       throw new CliException("Only a change of items can have a review or a canary.");
     }
     String subject =
-        (entry.has("service") ? entry.path("service").asText() + ": " : "") + ChangesCommand.describe(entry);
+        (entry.has("service") ? entry.path("service").asText() + ": " : "")
+            + ChangesCommand.describe(entry);
     if (plan.dryRun) {
       boolean canUndo = entry.path("mayUndo").asBoolean();
       terminal.result(entry, (canUndo ? "Would undo " : "Cannot undo ") + subject);

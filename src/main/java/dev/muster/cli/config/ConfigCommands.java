@@ -1,6 +1,5 @@
 package dev.muster.cli.config;
 
-import dev.muster.cli.plan.ForceOption;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.muster.cli.api.ApiClient;
@@ -12,6 +11,7 @@ import dev.muster.cli.completion.NameList;
 import dev.muster.cli.output.SecretMask;
 import dev.muster.cli.output.Terminal;
 import dev.muster.cli.plan.AttributionOptions;
+import dev.muster.cli.plan.ForceOption;
 import dev.muster.cli.plan.PlanOptions;
 import dev.muster.cli.plan.PlanText;
 import dev.muster.error.SuggestedCommand;

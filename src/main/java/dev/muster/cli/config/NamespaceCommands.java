@@ -16,7 +16,9 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-@Command(name = "namespace", description = "Manage namespaces, their approvals and their default rollouts.")
+@Command(
+    name = "namespace",
+    description = "Manage namespaces, their approvals and their default rollouts.")
 public record NamespaceCommands(ConnectionOptions connection, Terminal terminal) {
   @Command(description = "List namespaces.")
   void list() throws IOException {
@@ -47,19 +49,26 @@ public record NamespaceCommands(ConnectionOptions connection, Terminal terminal)
             ? rollout.toPrettyString()
                 + (namespace.path("requireCanary").asBoolean() ? "\nThe canary is required." : "")
             : name + " has no default rollout.";
-    terminal.result(namespace, text + (approvals == 0 ? "" : "\nApprovals for each change: " + approvals));
+    terminal.result(
+        namespace, text + (approvals == 0 ? "" : "\nApprovals for each change: " + approvals));
   }
 
-  @Command(description = "Change a namespace's approvals, default rollout, bake time and metric check.")
+  @Command(
+      description = "Change a namespace's approvals, default rollout, bake time and metric check.")
   void set(
       @Parameters(paramLabel = "NAMESPACE") String name,
-      @Option(names = "--approvals", paramLabel = "N", description = "The approvals that each change needs.")
+      @Option(
+              names = "--approvals",
+              paramLabel = "N",
+              description = "The approvals that each change needs.")
           @Nullable Integer approvals,
       @Option(names = "--steps", description = "Such as 10:5m,50:10m,100, or 'none'.")
           @Nullable String steps,
       @Option(names = "--where", description = "Limit canaries to client labels, as in zone=a.")
           @Nullable String where,
-      @Option(names = "--reset", description = "Drop the rollout's settings that are not given. The approvals stay.")
+      @Option(
+              names = "--reset",
+              description = "Drop the rollout's settings that are not given. The approvals stay.")
           boolean reset,
       @Option(
               names = "--require-canary",

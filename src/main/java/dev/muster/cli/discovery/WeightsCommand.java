@@ -1,20 +1,19 @@
 package dev.muster.cli.discovery;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import dev.muster.cli.api.ApiRequest;
-import java.util.ArrayList;
-import java.util.concurrent.Callable;
 import dev.muster.cli.api.CliException;
 import dev.muster.cli.api.ConnectionOptions;
+import dev.muster.cli.output.Terminal;
 import java.io.IOException;
-import com.fasterxml.jackson.databind.JsonNode;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.regex.Matcher;
 import java.util.Objects;
+import java.util.concurrent.Callable;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import dev.muster.cli.output.Terminal;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -28,10 +27,13 @@ public final class WeightsCommand implements Callable<Integer> {
   @Parameters(
       index = "1..*",
       paramLabel = "WEIGHT[:SELECTOR]",
-      description = "As in 10:version=2.1, or 90 for all instances. The first matching rule applies.")
+      description =
+          "As in 10:version=2.1, or 90 for all instances. The first matching rule applies.")
   List<String> rules = new ArrayList<>();
 
-  @Option(names = "--clear", description = "Delete the rules, so that the instances' own weights apply.")
+  @Option(
+      names = "--clear",
+      description = "Delete the rules, so that the instances' own weights apply.")
   boolean clear;
 
   private final ConnectionOptions connection;
@@ -57,16 +59,22 @@ public final class WeightsCommand implements Callable<Integer> {
     JsonNode weights = settings.path("weights");
     terminal.result(
         settings,
-        weights.isEmpty() ? service + " has no weight rules." : Terminal.table(weights, "weight", "where"));
+        weights.isEmpty()
+            ? service + " has no weight rules."
+            : Terminal.table(weights, "weight", "where"));
     return 0;
   }
 
   private static Map<String, Object> parse(String rule) {
     Matcher parts = RULE.matcher(rule);
     if (!parts.matches()) {
-      throw new CliException("'" + rule + "' is no weight rule. Write it as 10:version=2.1, or 90.");
+      throw new CliException(
+          "'" + rule + "' is no weight rule. Write it as 10:version=2.1, or 90.");
     }
     return Map.of(
-        "weight", Integer.valueOf(parts.group(1)), "where", Objects.requireNonNullElse(parts.group(2), ""));
+        "weight",
+        Integer.valueOf(parts.group(1)),
+        "where",
+        Objects.requireNonNullElse(parts.group(2), ""));
   }
 }

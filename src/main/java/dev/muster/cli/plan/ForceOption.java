@@ -1,9 +1,9 @@
 package dev.muster.cli.plan;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.muster.cli.api.ApiRequest;
 import dev.muster.cli.api.CliException;
 import java.io.IOException;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import picocli.CommandLine.Option;
 
 /** The option with which an administrator undoes the latest change without approvals. */
@@ -24,7 +24,9 @@ public final class ForceOption {
     try {
       return sender.send(rollback.param("force", force ? true : null));
     } catch (CliException failure) {
-      if (!force && failure.hasCode("review-needed") && failure.problem() instanceof ObjectNode problem) {
+      if (!force
+          && failure.hasCode("review-needed")
+          && failure.problem() instanceof ObjectNode problem) {
         String advice = " An administrator can undo the latest change with --force.";
         throw new CliException(problem.put("detail", problem.path("detail").asText() + advice));
       }

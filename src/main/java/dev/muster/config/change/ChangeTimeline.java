@@ -1,13 +1,12 @@
 package dev.muster.config.change;
 
-import dev.muster.config.history.RecentChanges;
 import dev.muster.config.ListPage;
 import dev.muster.config.history.ChangeRecord;
 import dev.muster.config.history.ChangeRecord.End;
 import dev.muster.config.history.Lineage;
 import dev.muster.config.history.Origin;
 import dev.muster.config.history.Point;
-import dev.muster.config.history.Releases;
+import dev.muster.config.history.RecentChanges;
 import dev.muster.config.history.Releases.Release;
 import dev.muster.config.history.UnfinishedChange;
 import dev.muster.config.reason.Reason;
@@ -121,7 +120,9 @@ public record ChangeTimeline(
   private SortedMap<Long, SortedMap<String, Release>> releases(long belowRevision, int limit) {
     NavigableMap<Long, SortedMap<String, Release>> newest = new TreeMap<>();
     long below =
-        until == null || until.isTime() ? belowRevision : Math.min(belowRevision, until.value() + 1);
+        until == null || until.isTime()
+            ? belowRevision
+            : Math.min(belowRevision, until.value() + 1);
     RecentChanges.newestFirst(state, namespace, below, isListed)
         .takeWhile(each -> since == null || since.precedes(each.release()))
         .filter(each -> until == null || !until.precedes(each.release()))
@@ -157,11 +158,12 @@ public record ChangeTimeline(
         any.millis(),
         outcome,
         new ChangeRecord(
-            record.origin(),
-            any.publication(),
-            record.request(),
-            List.copyOf(releases.keySet()),
-            record.canary()).withForced(record.forced()),
+                record.origin(),
+                any.publication(),
+                record.request(),
+                List.copyOf(releases.keySet()),
+                record.canary())
+            .withForced(record.forced()),
         Math.max(any.changeSize(), releases.size()),
         releases);
   }

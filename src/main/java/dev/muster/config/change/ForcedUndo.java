@@ -1,24 +1,24 @@
 package dev.muster.config.change;
 
-import java.util.stream.Collectors;
-import java.time.Duration;
-import dev.muster.error.ErrorCode;
-import java.util.List;
+import dev.muster.config.RejectedWriteException;
+import dev.muster.config.WriteResult.Rejected;
 import dev.muster.config.history.Past;
 import dev.muster.config.history.Point;
-import java.util.function.Predicate;
 import dev.muster.config.history.RecentChanges;
-import dev.muster.config.RejectedWriteException;
 import dev.muster.config.history.Releases;
-import java.util.Set;
-import dev.muster.store.core.State;
-import dev.muster.config.WriteResult.Rejected;
 import dev.muster.config.history.Releases.Release;
+import dev.muster.error.ErrorCode;
+import dev.muster.store.core.State;
+import java.time.Duration;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
 
 /**
- * Decides whether an administrator may publish a rollback without approvals. It may only return
- * the namespace to the state that it has recently had, and that was approved then. A secret's
- * earlier value may have been revoked, so that needs its approvals too.
+ * Decides whether an administrator may publish a rollback without approvals. It may only return the
+ * namespace to the state that it has recently had, and that was approved then. A secret's earlier
+ * value may have been revoked, so that needs its approvals too.
  */
 public final class ForcedUndo {
   private static final long AGE_MILLIS_MAX = Duration.ofDays(1).toMillis();
@@ -40,7 +40,8 @@ public final class ForcedUndo {
     }
     Set<String> items = Releases.createdBy(state, namespace, latest.revision()).keySet();
     Predicate<String> goesBackOneRelease =
-        item -> Releases.newestFirst(state, namespace, item).takeWhile(point::precedes).count() == 1;
+        item ->
+            Releases.newestFirst(state, namespace, item).takeWhile(point::precedes).count() == 1;
     if (!items.equals(rollback.stream().map(ItemChange::item).collect(Collectors.toSet()))
         || !items.stream().allMatch(goesBackOneRelease)) {
       throw refusal("it does not undo exactly the latest change, revision " + latest.revision());
@@ -54,7 +55,8 @@ public final class ForcedUndo {
   }
 
   private static RejectedWriteException refusal(String reason) {
-    return new Rejected(ErrorCode.REVIEW_NEEDED, "The rollback cannot be forced, because " + reason + ".")
+    return new Rejected(
+            ErrorCode.REVIEW_NEEDED, "The rollback cannot be forced, because " + reason + ".")
         .toException();
   }
 }

@@ -1,6 +1,5 @@
 package dev.muster.config.change;
 
-import dev.muster.config.review.ChangeRule;
 import dev.muster.config.WriteResult;
 import dev.muster.config.change.ItemVersion.Validation;
 import dev.muster.config.change.Plan.Step;
@@ -13,6 +12,7 @@ import dev.muster.config.item.Content;
 import dev.muster.config.item.ItemMetadata;
 import dev.muster.config.label.SharedLabel;
 import dev.muster.config.reason.Reason;
+import dev.muster.config.review.ChangeRule;
 import dev.muster.config.review.ChangeRule.ReviewStatus;
 import dev.muster.config.rollout.ChangeRollout;
 import dev.muster.config.rollout.Rollout;

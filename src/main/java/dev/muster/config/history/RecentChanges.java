@@ -1,7 +1,5 @@
 package dev.muster.config.history;
 
-import java.util.function.Predicate;
-import java.util.stream.Stream;
 import dev.muster.config.ListPage;
 import dev.muster.config.history.Releases.Release;
 import dev.muster.config.item.Publication;
@@ -17,6 +15,8 @@ import java.util.Map;
 import java.util.PriorityQueue;
 import java.util.function.BiFunction;
 import java.util.function.BiPredicate;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -1,7 +1,5 @@
 package dev.muster.config.namespace;
 
-import dev.muster.config.item.Publication;
-import java.util.stream.Stream;
 import static dev.muster.config.NamespaceAttributes.withAppNamedLayers;
 import static dev.muster.store.namespace.NamespaceNodes.ALL;
 import static dev.muster.store.namespace.NamespaceNodes.INSTANCES_MAX;
@@ -24,6 +22,7 @@ import dev.muster.config.history.Filling;
 import dev.muster.config.history.LostHistories;
 import dev.muster.config.history.Releases;
 import dev.muster.config.history.Retention;
+import dev.muster.config.item.Publication;
 import dev.muster.config.restart.Restarts;
 import dev.muster.config.review.ChangeRequest;
 import dev.muster.config.review.ChangeRule;
@@ -56,6 +55,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.pcollections.PSortedMap;
 import org.pcollections.TreePMap;

@@ -1,12 +1,11 @@
 package dev.muster.config.review;
 
-import dev.muster.config.history.ChangeRecord;
-import dev.muster.config.item.Publication;
-import org.pcollections.TreePMap;
 import dev.muster.config.ConfigLimits;
 import dev.muster.config.DisplayText;
 import dev.muster.config.RejectedWriteException;
 import dev.muster.config.WriteResult.Rejected;
+import dev.muster.config.history.ChangeRecord;
+import dev.muster.config.item.Publication;
 import dev.muster.config.label.SharedLabel;
 import dev.muster.config.rollout.DefaultRollout;
 import dev.muster.config.rollout.RolloutPlan;
@@ -32,6 +31,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 import org.pcollections.PSortedMap;
+import org.pcollections.TreePMap;
 
 /**
  * A namespace's review policy: its required approvals, required canary and freeze windows, stored

@@ -333,7 +333,9 @@ final class CatalogEvents {
     String bridge = Copies.bridgeOf(node);
     String by = actor != null ? actor.data().utf8() : bridge == null ? "" : "the bridge " + bridge;
     var instance = new TreeMap<>(Map.of(path.name(), endpoint(node)));
-    update.add(new HistoryEntry(atMillis, atMillis, type, cause, detail, by, 1, instance, true, revision, null));
+    update.add(
+        new HistoryEntry(
+            atMillis, atMillis, type, cause, detail, by, 1, instance, true, revision, null));
   }
 
   private long millisOf(Event event) {

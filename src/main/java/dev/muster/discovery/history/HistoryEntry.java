@@ -1,11 +1,11 @@
 package dev.muster.discovery.history;
 
-import org.jspecify.annotations.Nullable;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import java.util.Collections;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /**
  * One event of a service, or several of one kind. The components are stored in this order. The type
@@ -54,13 +54,33 @@ public record HistoryEntry(
   /** Returns an event of the service as a whole. */
   static HistoryEntry ofService(long atMillis, String type, String detail, String actor) {
     return new HistoryEntry(
-        atMillis, atMillis, type, "", detail, actor, 1, Collections.emptySortedMap(), true, 0, null);
+        atMillis,
+        atMillis,
+        type,
+        "",
+        detail,
+        actor,
+        1,
+        Collections.emptySortedMap(),
+        true,
+        0,
+        null);
   }
 
   static HistoryEntry ofSettings(
       long atMillis, String actor, long revision, @Nullable SettingsEdit edit) {
     return new HistoryEntry(
-        atMillis, atMillis, SETTINGS, "", "", actor, 1, Collections.emptySortedMap(), true, revision, edit);
+        atMillis,
+        atMillis,
+        SETTINGS,
+        "",
+        "",
+        actor,
+        1,
+        Collections.emptySortedMap(),
+        true,
+        revision,
+        edit);
   }
 
   public boolean isSettings() {

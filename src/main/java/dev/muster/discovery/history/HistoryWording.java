@@ -18,7 +18,9 @@ public final class HistoryWording {
           case HistoryEntry.RESTORED -> "The service is no longer degraded";
           case HistoryEntry.DISMISSED -> "The crashed instances are no longer expected";
           case HistoryEntry.SETTINGS ->
-              entry.edit() != null && entry.edit().changesWeights() ? "Weights changed" : "Settings changed";
+              entry.edit() != null && entry.edit().changesWeights()
+                  ? "Weights changed"
+                  : "Settings changed";
           default -> entry.type();
         };
     String why =

@@ -114,11 +114,14 @@ public record ServiceRecord(
   /** Returns the same for all services of a namespace that have a history, by name. */
   public static Map<String, Long> lastWritesMillis(State state, String namespace) {
     Map<String, Long> found = new TreeMap<>();
-    state.tree().children(ALL.child(namespace)).forEach((name, node) -> {
-      if (isCurrent(state, namespace, node)) {
-        found.put(name, node.stat().modifiedMillis());
-      }
-    });
+    state
+        .tree()
+        .children(ALL.child(namespace))
+        .forEach((name, node) -> {
+          if (isCurrent(state, namespace, node)) {
+            found.put(name, node.stat().modifiedMillis());
+          }
+        });
     return found;
   }
 

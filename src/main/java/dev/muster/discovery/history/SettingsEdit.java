@@ -1,14 +1,15 @@
 package dev.muster.discovery.history;
 
-import dev.muster.store.core.Bytes;
-import java.util.stream.Collectors;
-import java.util.List;
-import java.util.Map;
-import org.jspecify.annotations.Nullable;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.muster.discovery.catalog.ServiceSettings;
 import dev.muster.discovery.instance.StoredJson;
+import dev.muster.store.core.Bytes;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
 /**
  * A change of a service's settings. Both components are JSON objects with only those of the stored
  * fields that have changed. A field that one of them lacks has its default there.

@@ -1,7 +1,5 @@
 package dev.muster.discovery.registration;
 
-import dev.muster.error.ErrorCode;
-import dev.muster.error.MusterException;
 import static dev.muster.concurrent.Blocking.awaitUncancellably;
 import static dev.muster.discovery.DiscoveryLimits.MAINTENANCE_BYTES_MAX;
 import static java.util.concurrent.CompletableFuture.supplyAsync;
@@ -20,6 +18,8 @@ import dev.muster.discovery.instance.InstanceAddresses;
 import dev.muster.discovery.instance.InstanceKey;
 import dev.muster.discovery.instance.InstanceStatus;
 import dev.muster.discovery.instance.TextRules;
+import dev.muster.error.ErrorCode;
+import dev.muster.error.MusterException;
 import dev.muster.store.core.Bytes;
 import dev.muster.store.core.Change;
 import dev.muster.store.core.Command;

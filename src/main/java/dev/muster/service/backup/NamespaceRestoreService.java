@@ -93,7 +93,8 @@ public class NamespaceRestoreService {
     String namespace = part.namespace();
     State state = store.linearizable().join();
     long version = version(state, namespace);
-    var restore = new SettingsRestore(store, namespace, !options.change().isDirect(), call.publication());
+    var restore =
+        new SettingsRestore(store, namespace, !options.change().isDirect(), call.publication());
     List<SettingsRestore.Step> steps =
         part.prefix().isEmpty() ? restore.plan(state, backup.state(), options.mode()) : List.of();
     boolean missing = !NamespaceNodes.exists(state, namespace);

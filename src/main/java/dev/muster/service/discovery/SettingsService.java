@@ -25,7 +25,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletionStage;
 import java.util.function.UnaryOperator;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -130,7 +129,8 @@ public class SettingsService {
         String.join("/", key.address().segments()),
         before.weights().equals(after.weights())
             ? Map.of()
-            : Map.of("weightsBefore", before.describeWeights(), "weights", after.describeWeights()));
+            : Map.of(
+                "weightsBefore", before.describeWeights(), "weights", after.describeWeights()));
   }
 
   private ServiceSettingsStore fenced(Call call) {

@@ -1,22 +1,22 @@
 package dev.muster.service.timeline;
 
-import java.util.ArrayList;
-import dev.muster.config.history.ChangeRecord;
-import dev.muster.config.review.ChangeRule;
 import dev.muster.config.change.ChangeTimeline;
-import java.util.stream.Collectors;
-import java.time.Instant;
+import dev.muster.config.history.ChangeRecord;
+import dev.muster.config.history.ChangeRecord.RuleEdit;
 import dev.muster.config.history.Lineage;
-import java.util.List;
-import dev.muster.store.namespace.NamespaceNodes;
-import dev.muster.store.core.Node;
-import org.jspecify.annotations.Nullable;
+import dev.muster.config.history.Releases.Release;
 import dev.muster.config.item.Publication;
+import dev.muster.config.review.ChangeRule;
+import dev.muster.store.core.Node;
 import dev.muster.store.core.Stat;
 import dev.muster.store.core.State;
+import dev.muster.store.namespace.NamespaceNodes;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 import org.pcollections.TreePMap;
-import dev.muster.config.history.ChangeRecord.RuleEdit;
-import dev.muster.config.history.Releases.Release;
 
 /** Turns the changes of a namespace's items and rules into entries of a timeline. */
 record ChangeEntries(State state, String namespace) {

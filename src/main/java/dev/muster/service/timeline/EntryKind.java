@@ -2,6 +2,7 @@ package dev.muster.service.timeline;
 
 import com.fasterxml.jackson.annotation.JsonValue;
 import java.util.Locale;
+
 /** What an entry of a timeline is about. */
 public enum EntryKind {
   /** A change of items, or its canary. */

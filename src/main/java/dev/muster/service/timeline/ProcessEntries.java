@@ -1,15 +1,16 @@
 package dev.muster.service.timeline;
 
-import java.util.ArrayList;
 import dev.muster.config.application.process.ClientProcess;
-import java.util.Comparator;
-import dev.muster.discovery.history.HistoryLimits;
-import java.util.List;
-import dev.muster.store.core.Node;
 import dev.muster.config.application.process.ProcessRecord;
 import dev.muster.config.application.process.Processes;
+import dev.muster.discovery.history.HistoryLimits;
 import dev.muster.service.config.rollout.RegisteredInstances;
+import dev.muster.store.core.Node;
 import dev.muster.store.core.State;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+
 /** Finds the starts of an application's processes that no service's history has. */
 final class ProcessEntries {
   private ProcessEntries() {}
@@ -27,7 +28,8 @@ final class ProcessEntries {
     starts.sort(Comparator.comparingLong(Start::revision));
     List<List<Start>> waves = new ArrayList<>();
     for (Start each : starts) {
-      if (waves.isEmpty() || each.millis - waves.getLast().getFirst().millis > HistoryLimits.AT_ONCE_MILLIS) {
+      if (waves.isEmpty()
+          || each.millis - waves.getLast().getFirst().millis > HistoryLimits.AT_ONCE_MILLIS) {
         waves.add(new ArrayList<>());
       }
       waves.getLast().add(each);

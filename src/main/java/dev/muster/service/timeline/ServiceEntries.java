@@ -1,29 +1,30 @@
 package dev.muster.service.timeline;
 
-import dev.muster.discovery.instance.AgentOptions;
-import java.util.ArrayList;
-import java.util.Collections;
-import java.util.stream.Collectors;
-import java.util.HashMap;
+import dev.muster.discovery.catalog.ServiceSettings;
 import dev.muster.discovery.history.HistoryEntry;
 import dev.muster.discovery.history.HistoryLimits;
 import dev.muster.discovery.history.HistoryWording;
-import dev.muster.discovery.registration.HostMaintenance;
+import dev.muster.discovery.history.ServiceRecord;
+import dev.muster.discovery.history.SettingsEdit;
+import dev.muster.discovery.instance.AgentOptions;
 import dev.muster.discovery.instance.InstanceAddresses;
 import dev.muster.discovery.instance.InstanceStatus;
+import dev.muster.discovery.registration.HostMaintenance;
+import dev.muster.store.core.Node;
+import dev.muster.store.core.Path;
+import dev.muster.store.core.State;
+import dev.muster.store.namespace.NamespaceNodes;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import dev.muster.store.namespace.NamespaceNodes;
-import dev.muster.store.core.Node;
-import org.jspecify.annotations.Nullable;
-import dev.muster.store.core.Path;
-import dev.muster.discovery.history.ServiceRecord;
-import dev.muster.discovery.catalog.ServiceSettings;
 import java.util.Set;
-import dev.muster.discovery.history.SettingsEdit;
-import dev.muster.store.core.State;
-import java.util.stream.Stream;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
 /** Turns the history of a service into entries of a timeline. */
 public final class ServiceEntries {
   private final State state;
@@ -40,7 +41,8 @@ public final class ServiceEntries {
 
   /** Returns a service's entries, newest first. */
   public static List<TimelineEntry> of(State state, String namespace, String service) {
-    return new ServiceEntries(state, NamespaceNodes.services(namespace).trustedChild(service)).list();
+    return new ServiceEntries(state, NamespaceNodes.services(namespace).trustedChild(service))
+        .list();
   }
 
   private List<TimelineEntry> list() {
@@ -121,25 +123,37 @@ public final class ServiceEntries {
       @Nullable String after,
       @Nullable Undo undo) {
     return new TimelineEntry(
-        kind, event.revision(), event.atMillis(), event.untilMillis(), event.actor(), path.name(),
-        summary, before, after, undo, null);
+        kind,
+        event.revision(),
+        event.atMillis(),
+        event.untilMillis(),
+        event.actor(),
+        path.name(),
+        summary,
+        before,
+        after,
+        undo,
+        null);
   }
 
   /**
-   * Returns whether a new instance has begun to serve, or an old one was drained by whoever
-   * then deregistered it. Every orderly deployment does both.
+   * Returns whether a new instance has begun to serve, or an old one was drained by whoever then
+   * deregistered it. Every orderly deployment does both.
    */
   private static boolean isStartOrStop(
       HistoryEntry event, String id, @Nullable HistoryEntry previous, List<HistoryEntry> later) {
     if (event.type().equals(HistoryEntry.SERVING)) {
-      return previous != null && previous.type().equals(HistoryEntry.ARRIVED) && event.actor().isEmpty();
+      return previous != null
+          && previous.type().equals(HistoryEntry.ARRIVED)
+          && event.actor().isEmpty();
     }
     return event.type().equals(HistoryEntry.LEFT)
         && event.cause().equals("drained")
         && later.stream()
             .filter(each -> each.instances().containsKey(id))
             .findFirst()
-            .filter(next -> next.cause().equals("deregistered") && next.actor().equals(event.actor()))
+            .filter(
+                next -> next.cause().equals("deregistered") && next.actor().equals(event.actor()))
             .isPresent();
   }
 
@@ -149,7 +163,8 @@ public final class ServiceEntries {
     }
     return switch (event.type()) {
       case HistoryEntry.SERVING -> EntryKind.RECOVERY;
-      case HistoryEntry.REMOVED -> leavesNoneServing(event) ? EntryKind.OUTAGE : EntryKind.DEPLOYMENT;
+      case HistoryEntry.REMOVED ->
+          leavesNoneServing(event) ? EntryKind.OUTAGE : EntryKind.DEPLOYMENT;
       case HistoryEntry.LEFT ->
           switch (event.cause()) {
             case "drained" -> EntryKind.DRAIN;
@@ -182,16 +197,19 @@ public final class ServiceEntries {
   }
 
   /** An edit stands until another one changes one of its fields. */
-  private @Nullable Undo restoreSettings(long revision, SettingsEdit edit, List<HistoryEntry> later) {
+  private @Nullable Undo restoreSettings(
+      long revision, SettingsEdit edit, List<HistoryEntry> later) {
     Node node = ServiceSettings.node(service);
     List<String> fields = edit.fields();
     boolean isOverwritten =
         later.stream()
             .filter(HistoryEntry::isSettings)
-            .anyMatch(each ->
-                each.edit() == null || !Collections.disjoint(each.edit().fields(), fields));
+            .anyMatch(
+                each -> each.edit() == null || !Collections.disjoint(each.edit().fields(), fields));
     ServiceSettings current = ServiceSettings.ofNode(node);
-    if (isOverwritten || (node != null && !isRecorded(node, revision)) || !edit.isResultIn(current)) {
+    if (isOverwritten
+        || (node != null && !isRecorded(node, revision))
+        || !edit.isResultIn(current)) {
       return null;
     }
     ServiceSettings earlier = edit.revert(current);
@@ -211,7 +229,8 @@ public final class ServiceEntries {
       if (node != null
           && InstanceStatus.isDraining(node)
           && isRecorded(node, event.revision())
-          && later.stream().allMatch(each -> each.isComplete() && !each.instances().containsKey(id))) {
+          && later.stream()
+              .allMatch(each -> each.isComplete() && !each.instances().containsKey(id))) {
         standing.put(id, node.stat().modifiedRevision());
       }
     }
@@ -222,21 +241,23 @@ public final class ServiceEntries {
   private @Nullable Undo endMaintenance(HistoryEntry event) {
     Map<String, Long> standing = new TreeMap<>();
     Map<String, Node> hosts = state.tree().children(HostMaintenance.ALL);
-    event.instances().forEach((id, endpoint) -> {
-      Node node = instance(id);
-      String address = endpoint.replaceAll("^\\[|]?:-?\\d+$", "");
-      Stream.concat(
-              Stream.of(InstanceAddresses.canonical(address)),
-              Stream.ofNullable(node == null ? null : AgentOptions.agentHost(node)))
-          .forEach(name -> {
-            Node host = hosts.get(name);
-            if (host != null
-                && host.stat().modifiedRevision() <= event.revision()
-                && host.data().utf8().equals(event.detail())) {
-              standing.put(name, host.stat().modifiedRevision());
-            }
-          });
-    });
+    event
+        .instances()
+        .forEach((id, endpoint) -> {
+          Node node = instance(id);
+          String address = endpoint.replaceAll("^\\[|]?:-?\\d+$", "");
+          Stream.concat(
+                  Stream.of(InstanceAddresses.canonical(address)),
+                  Stream.ofNullable(node == null ? null : AgentOptions.agentHost(node)))
+              .forEach(name -> {
+                Node host = hosts.get(name);
+                if (host != null
+                    && host.stat().modifiedRevision() <= event.revision()
+                    && host.data().utf8().equals(event.detail())) {
+                  standing.put(name, host.stat().modifiedRevision());
+                }
+              });
+        });
     return standing.isEmpty() ? null : new Undo.EndMaintenance(standing);
   }
 

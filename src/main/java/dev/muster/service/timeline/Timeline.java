@@ -1,34 +1,34 @@
 package dev.muster.service.timeline;
 
+import dev.muster.config.ListPage;
 import dev.muster.config.application.Application;
 import dev.muster.config.application.ApplicationIndex;
-import java.util.ArrayList;
-import dev.muster.config.history.ChangeRecord;
-import dev.muster.config.rollout.ChangeRollout;
 import dev.muster.config.change.ChangeTimeline;
-import java.util.stream.Collectors;
-import java.util.Comparator;
+import dev.muster.config.change.PlanReaders;
+import dev.muster.config.history.ChangeRecord;
+import dev.muster.config.history.Point;
+import dev.muster.config.history.Releases;
 import dev.muster.config.item.Configs;
-import java.util.function.Consumer;
+import dev.muster.config.rollout.ChangeRollout;
+import dev.muster.discovery.history.ServiceRecord;
+import dev.muster.service.Visibility;
+import dev.muster.store.core.State;
+import dev.muster.subscription.ServiceConsumer;
+import dev.muster.subscription.SubscriptionListing;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.Deque;
 import java.util.HashSet;
 import java.util.List;
-import dev.muster.config.ListPage;
 import java.util.Map;
 import java.util.NavigableMap;
-import org.jspecify.annotations.Nullable;
-import dev.muster.config.change.PlanReaders;
-import dev.muster.config.history.Point;
-import java.util.function.Predicate;
-import dev.muster.config.history.Releases;
-import dev.muster.subscription.ServiceConsumer;
-import dev.muster.discovery.history.ServiceRecord;
 import java.util.Set;
-import dev.muster.store.core.State;
-import dev.muster.subscription.SubscriptionListing;
 import java.util.TreeMap;
-import dev.muster.service.Visibility;
-import java.util.ArrayDeque;
-import java.util.Deque;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /**
  * All that can have changed the behavior of an application or a namespace, newest first. It stores
@@ -54,22 +54,32 @@ public record Timeline(
   public record Slice(List<TimelineEntry> entries, @Nullable Position next) {}
 
   public static Timeline ofNamespace(State state, String namespace) {
-    return new Timeline(new ChangeTimeline(state, namespace, item -> true, null, null), null, service -> true);
+    return new Timeline(
+        new ChangeTimeline(state, namespace, item -> true, null, null), null, service -> true);
   }
 
   /** Returns the timeline of an application and of the services that it watches. */
   public static Timeline ofApplication(
-      State state, String namespace, String application, SubscriptionListing<ServiceConsumer> consumers) {
-    return ofApplication(state, namespace, application, itemsOf(state, namespace, application), consumers);
+      State state,
+      String namespace,
+      String application,
+      SubscriptionListing<ServiceConsumer> consumers) {
+    return ofApplication(
+        state, namespace, application, itemsOf(state, namespace, application), consumers);
   }
 
   /** Does the same for a caller that has the application's {@linkplain #itemsOf items}. */
   public static Timeline ofApplication(
-      State state, String namespace, String application, Set<String> items, SubscriptionListing<ServiceConsumer> consumers) {
+      State state,
+      String namespace,
+      String application,
+      Set<String> items,
+      SubscriptionListing<ServiceConsumer> consumers) {
     return new Timeline(
         new ChangeTimeline(state, namespace, items::contains, null, null),
         application,
-        WatchedServices.of(state, namespace, application, consumers).or(application::equalsIgnoreCase));
+        WatchedServices.of(state, namespace, application, consumers)
+            .or(application::equalsIgnoreCase));
   }
 
   /** Returns the items that an application reads, or would read if they existed. */
@@ -95,7 +105,8 @@ public record Timeline(
   /** Returns the part that a caller may see, given what it may read of items and of services. */
   public Timeline visibleTo(Visibility items, Visibility services) {
     String namespace = changes.namespace();
-    Predicate<String> isVisible = changes.isListed().and(item -> items.includesItem(namespace, item));
+    Predicate<String> isVisible =
+        changes.isListed().and(item -> items.includesItem(namespace, item));
     return new Timeline(
         new ChangeTimeline(changes.state(), namespace, isVisible, changes.since(), changes.until()),
         application,
@@ -128,7 +139,8 @@ public record Timeline(
       boolean isChange =
           others.isEmpty()
               || (!published.isEmpty()
-                  && TimelineEntry.NEWEST_FIRST.compare(published.getFirst(), others.getFirst()) <= 0);
+                  && TimelineEntry.NEWEST_FIRST.compare(published.getFirst(), others.getFirst())
+                      <= 0);
       TimelineEntry entry = (isChange ? published : others).remove();
       if (entries.size() >= limit && entry.millis() != entries.getLast().millis()) {
         return new Slice(entries, next);
@@ -177,7 +189,10 @@ public record Timeline(
       }
       ServiceEntries.of(state, namespace, history.getKey()).forEach(add);
     }
-    return newest.values().stream().flatMap(List::stream).sorted(TimelineEntry.NEWEST_FIRST).toList();
+    return newest.values().stream()
+        .flatMap(List::stream)
+        .sorted(TimelineEntry.NEWEST_FIRST)
+        .toList();
   }
 
   private boolean isInPeriod(TimelineEntry entry) {

@@ -1,11 +1,11 @@
 package dev.muster.service.timeline;
 
 import dev.muster.config.change.ChangeTimeline;
-import java.util.stream.Collectors;
-import java.util.Comparator;
-import org.jspecify.annotations.Nullable;
 import dev.muster.error.SuggestedCommand;
 import java.util.Collection;
+import java.util.Comparator;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Something that can have changed an application's behavior. Equal events in quick succession are

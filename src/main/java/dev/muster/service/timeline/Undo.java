@@ -1,15 +1,16 @@
 package dev.muster.service.timeline;
 
-import dev.muster.service.Action;
 import dev.muster.access.permission.Address;
+import dev.muster.access.permission.Verb;
+import dev.muster.config.review.ChangeRule;
+import dev.muster.discovery.catalog.ServiceSettings;
+import dev.muster.service.Action;
 import dev.muster.service.Addresses;
 import dev.muster.service.Call;
-import dev.muster.config.review.ChangeRule;
+import dev.muster.service.Permission;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
-import dev.muster.service.Permission;
-import dev.muster.discovery.catalog.ServiceSettings;
-import dev.muster.access.permission.Verb;
+
 /**
  * How to take back an entry whose effect still stands. Each kind has the revisions at which it was
  * found to stand, and these are the conditions of its writes.
@@ -54,7 +55,8 @@ public sealed interface Undo {
           new Permission(Action.SERVICE_PUT.verb(), Addresses.service(namespace, undo.service));
       case CancelDrains undo ->
           new Permission(Action.DRAIN_DELETE.verb(), Addresses.service(namespace, undo.service));
-      case EndMaintenance _ -> new Permission(Action.MAINTENANCE_DELETE.verb(), Address.of("hosts"));
+      case EndMaintenance _ ->
+          new Permission(Action.MAINTENANCE_DELETE.verb(), Address.of("hosts"));
       case RestoreRules _ ->
           new Permission(Action.NAMESPACE_PUT.verb(), Addresses.namespace(namespace));
     };

@@ -1,45 +1,45 @@
 package dev.muster.service.timeline;
 
-import dev.muster.service.Action;
-import dev.muster.discovery.instance.Actor;
-import dev.muster.access.permission.Address;
-import dev.muster.service.Addresses;
-import dev.muster.service.Call;
-import dev.muster.config.review.ChangeRule;
-import dev.muster.service.discovery.DownWarning;
-import dev.muster.error.ErrorCode;
-import dev.muster.discovery.registration.HostMaintenance;
-import dev.muster.discovery.registration.InstanceDrains;
-import dev.muster.discovery.instance.InstanceKey;
-import java.util.List;
-import java.util.Map;
-import dev.muster.error.MusterException;
-import dev.muster.service.NamespaceChecks;
-import dev.muster.config.change.NamespaceQuota;
-import dev.muster.config.namespace.Namespaces;
-import org.jspecify.annotations.Nullable;
-import dev.muster.service.Permission;
-import dev.muster.config.history.Point;
-import dev.muster.store.replicated.write.Precondition;
-import dev.muster.store.replicated.ReplicatedStore;
-import dev.muster.discovery.registration.Requester;
-import dev.muster.config.history.Retention;
-import dev.muster.discovery.catalog.ServiceSettings;
-import dev.muster.discovery.catalog.ServiceSettingsStore;
-import jakarta.inject.Singleton;
-import dev.muster.store.core.State;
-import dev.muster.error.SuggestedCommand;
-import io.smallrye.mutiny.Uni;
-import dev.muster.access.permission.Verb;
-import dev.muster.service.Versioned;
 import static dev.muster.concurrent.Blocking.await;
 import static dev.muster.concurrent.Blocking.computeOnWorker;
 
+import dev.muster.access.permission.Address;
+import dev.muster.access.permission.Verb;
+import dev.muster.config.change.NamespaceQuota;
+import dev.muster.config.history.Point;
+import dev.muster.config.history.Retention;
+import dev.muster.config.namespace.Namespaces;
 import dev.muster.config.namespace.Namespaces.NamespaceUpdate;
+import dev.muster.config.review.ChangeRule;
+import dev.muster.discovery.catalog.ServiceSettings;
+import dev.muster.discovery.catalog.ServiceSettingsStore;
+import dev.muster.discovery.instance.Actor;
+import dev.muster.discovery.instance.InstanceKey;
+import dev.muster.discovery.registration.HostMaintenance;
+import dev.muster.discovery.registration.InstanceDrains;
+import dev.muster.discovery.registration.Requester;
+import dev.muster.error.ErrorCode;
+import dev.muster.error.MusterException;
+import dev.muster.error.SuggestedCommand;
+import dev.muster.service.Action;
+import dev.muster.service.Addresses;
+import dev.muster.service.Call;
+import dev.muster.service.NamespaceChecks;
+import dev.muster.service.Permission;
+import dev.muster.service.Versioned;
+import dev.muster.service.discovery.DownWarning;
+import dev.muster.store.core.State;
+import dev.muster.store.replicated.ReplicatedStore;
+import dev.muster.store.replicated.write.Precondition;
+import io.smallrye.mutiny.Uni;
+import jakarta.inject.Singleton;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Undoes an operator's action in a timeline. A change of items has a plan and a check, so a rollback
- * undoes that instead.
+ * Undoes an operator's action in a timeline. A change of items has a plan and a check, so a
+ * rollback undoes that instead.
  */
 @Singleton
 public class UndoService {
@@ -48,7 +48,8 @@ public class UndoService {
   private final HostMaintenance hosts;
   private final Namespaces namespaces;
 
-  UndoService(ReplicatedStore store, InstanceDrains drains, HostMaintenance hosts, Namespaces namespaces) {
+  UndoService(
+      ReplicatedStore store, InstanceDrains drains, HostMaintenance hosts, Namespaces namespaces) {
     this.store = store;
     this.drains = drains;
     this.hosts = hosts;
@@ -58,8 +59,8 @@ public class UndoService {
   public record EntryUndone(long undone, long revision, @Nullable List<String> warnings) {}
 
   /**
-   * Takes back the entry of a revision. Fails with {@code revision-conflict} unless things are still
-   * as the entry has left them, so a repeated undo never takes back somebody's later action.
+   * Takes back the entry of a revision. Fails with {@code revision-conflict} unless things are
+   * still as the entry has left them, so a repeated undo never takes back somebody's later action.
    */
   public Uni<Versioned<EntryUndone>> undo(Call call, String namespace, long revision) {
     Address address = Addresses.namespace(NamespaceChecks.requireName(namespace));
@@ -74,7 +75,8 @@ public class UndoService {
             throw new MusterException(
                 ErrorCode.REVISION_CONFLICT,
                 "Revision %d cannot be undone: it has been undone or changed since, or it has no undo. %s shows what came later."
-                    .formatted(revision, SuggestedCommand.in(namespace, "changes --since " + revision)));
+                    .formatted(
+                        revision, SuggestedCommand.in(namespace, "changes --since " + revision)));
           }
           Permission needed = undo.permission(namespace);
           call.require(needed.verb(), needed.resource());
@@ -88,13 +90,16 @@ public class UndoService {
               entry.service() == null || entry.kind() == EntryKind.SETTINGS
                   ? null
                   : DownWarning.of(after, InstanceKey.servicePath(namespace, entry.service()));
-          return Versioned.at(after.revision(), new EntryUndone(revision, after.revision(), warnings));
+          return Versioned.at(
+              after.revision(), new EntryUndone(revision, after.revision(), warnings));
         });
   }
 
   private static TimelineEntry find(Call call, State state, String namespace, long revision) {
     return Timeline.ofNamespace(state, namespace)
-        .visibleTo(call.visibility(Addresses.configs(namespace)), call.visibility(Addresses.services(namespace)))
+        .visibleTo(
+            call.visibility(Addresses.configs(namespace)),
+            call.visibility(Addresses.services(namespace)))
         .between(Point.ofRevision(revision - 1), Point.ofRevision(revision))
         .page(Timeline.Position.START, 1)
         .entries()
@@ -121,14 +126,21 @@ public class UndoService {
       case Undo.CancelDrains(String service, Map<String, Long> instances) -> {
         Requester requester = Requester.ANYONE.by(call.actor());
         instances.forEach((id, revision) ->
-            await(drains.end(new InstanceKey(namespace, service, id), requester.expecting(revision))));
+            await(
+                drains.end(
+                    new InstanceKey(namespace, service, id), requester.expecting(revision))));
       }
       case Undo.EndMaintenance(Map<String, Long> revisions) ->
           revisions.forEach(hosts.by(call.actor())::end);
       case Undo.RestoreRules(ChangeRule rule, long revision) -> {
         var update =
             new NamespaceUpdate(
-                null, Retention.Update.NONE, null, NamespaceQuota.Update.NONE, rule.asUpdate(), null);
+                null,
+                Retention.Update.NONE,
+                null,
+                NamespaceQuota.Update.NONE,
+                rule.asUpdate(),
+                null);
         var unchanged = new Precondition.Modified(revision);
         await(namespaces.put(namespace, update, unchanged, call.publication())).orThrow();
       }

@@ -1,15 +1,16 @@
 package dev.muster.service.timeline;
 
-import java.util.HashSet;
-import java.util.function.Predicate;
 import dev.muster.config.application.process.Processes;
 import dev.muster.service.config.rollout.RegisteredInstances;
-import dev.muster.subscription.ServiceConsumer;
-import java.util.Set;
 import dev.muster.store.core.State;
+import dev.muster.subscription.ServiceConsumer;
 import dev.muster.subscription.SubscriptionListing;
 import dev.muster.subscription.SubscriptionRegistry;
+import java.util.HashSet;
+import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Predicate;
+
 /** Finds the services that an application's processes watch, or have recently looked up. */
 public final class WatchedServices {
   private WatchedServices() {}
@@ -20,7 +21,10 @@ public final class WatchedServices {
    * the application may watch any service.
    */
   public static Predicate<String> of(
-      State state, String namespace, String application, SubscriptionListing<ServiceConsumer> consumers) {
+      State state,
+      String namespace,
+      String application,
+      SubscriptionListing<ServiceConsumer> consumers) {
     Processes processes = Processes.of(state, namespace, new RegisteredInstances());
     Set<String> addresses = new HashSet<>();
     processes.ofApplication(application).forEach(each -> addresses.add(each.identity().address()));
@@ -30,7 +34,9 @@ public final class WatchedServices {
     for (ServiceConsumer consumer : consumers.entries()) {
       String client = consumer.identity().client();
       Set<String> runs = client == null ? Set.of() : processes.applicationsOf(client);
-      if (runs.isEmpty() ? addresses.contains(consumer.identity().address()) : runs.contains(application)) {
+      if (runs.isEmpty()
+          ? addresses.contains(consumer.identity().address())
+          : runs.contains(application)) {
         names.addAll(consumer.services());
       }
     }

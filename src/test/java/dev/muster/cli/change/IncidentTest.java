@@ -1,27 +1,28 @@
 package dev.muster.cli.change;
 
-import io.restassured.RestAssured;
-import io.restassured.specification.RequestSpecification;
-import java.io.IOException;
-import java.time.Instant;
-import com.fasterxml.jackson.databind.JsonNode;
-import java.util.List;
-import java.util.Map;
-import org.jspecify.annotations.Nullable;
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.muster.cli.CliFixture;
 import dev.muster.cluster.Await;
 import dev.muster.protocol.rest.TokensOnly;
 import io.quarkus.test.junit.QuarkusTest;
 import io.quarkus.test.junit.TestProfile;
+import io.restassured.RestAssured;
+import io.restassured.specification.RequestSpecification;
 import java.io.ByteArrayOutputStream;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
 import org.eclipse.microprofile.config.inject.ConfigProperty;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
-import dev.muster.cli.CliFixture;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -61,7 +62,9 @@ class IncidentTest extends CliFixture {
   }
 
   private static RequestSpecification as(String token) {
-    return RestAssured.given().header("Authorization", "Bearer " + token).contentType("application/json");
+    return RestAssured.given()
+        .header("Authorization", "Bearer " + token)
+        .contentType("application/json");
   }
 
   private String token(String name, String verbs, String on) {
@@ -86,7 +89,11 @@ class IncidentTest extends CliFixture {
   }
 
   private void lookUpPayments() {
-    as(process).header("Muster-Client", "orders@o-1").get(api("/services/payments/instances")).then().statusCode(200);
+    as(process)
+        .header("Muster-Client", "orders@o-1")
+        .get(api("/services/payments/instances"))
+        .then()
+        .statusCode(200);
   }
 
   /** Waits until the application's timeline begins with an entry of a kind, and returns that. */
@@ -200,7 +207,11 @@ class IncidentTest extends CliFixture {
 
   @Test
   void anAdministratorUndoesTheLatestChangeDespiteApprovals() throws IOException {
-    String undo = "undo " + ok("config", "put", "orders.yml", file("orders.yml", "pool: 0"), "--json").json().path("revision");
+    String undo =
+        "undo "
+            + ok("config", "put", "orders.yml", file("orders.yml", "pool: 0"), "--json")
+                .json()
+                .path("revision");
     assertContains("each change: 2", ok("namespace", "set", namespace, "--approvals", "2").out());
 
     assertContains("--force", runAs(admin, 1, undo).err());
@@ -214,7 +225,8 @@ class IncidentTest extends CliFixture {
 
     ok("namespace", "set", namespace, "--approvals", "0");
     JsonNode rules = runAs(onCall, 0, "changes --json").json().path(0);
-    assertEquals("Rules for reviews changed [approvals: 2 -> approvals: 0]", ChangesCommand.describe(rules));
+    assertEquals(
+        "Rules for reviews changed [approvals: 2 -> approvals: 0]", ChangesCommand.describe(rules));
     assertContains("admin", rules.path("actor").asText());
     runAs(onCall, 1, undoOf(rules));
     runAs(admin, 0, undoOf(rules));

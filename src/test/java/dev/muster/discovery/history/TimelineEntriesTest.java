@@ -1,41 +1,42 @@
 package dev.muster.discovery.history;
 
-import dev.muster.discovery.instance.Actor;
-import java.util.ArrayList;
-import dev.muster.store.core.Bytes;
-import dev.muster.subscription.ClientIdentity;
-import dev.muster.config.item.Content;
-import dev.muster.config.change.DirectChanges;
-import dev.muster.service.timeline.EntryKind;
-import dev.muster.discovery.registration.HostMaintenance;
-import dev.muster.discovery.instance.InstanceKey;
-import java.util.List;
-import java.util.Map;
-import dev.muster.config.item.MetadataChange;
-import dev.muster.error.MusterException;
-import org.jspecify.annotations.Nullable;
-import dev.muster.store.replicated.write.Precondition;
-import dev.muster.config.item.Publication;
-import dev.muster.format.selector.Selector;
-import dev.muster.subscription.ServiceConsumer;
-import dev.muster.service.timeline.ServiceEntries;
-import dev.muster.discovery.catalog.ServiceSettings;
-import dev.muster.discovery.catalog.ServiceSettingsStore;
-import java.util.Set;
-import dev.muster.subscription.SubscriptionListing;
-import dev.muster.service.timeline.TimelineEntry;
-import java.util.TreeSet;
-import java.util.function.UnaryOperator;
-import dev.muster.service.timeline.Undo;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.muster.config.change.DirectChanges;
+import dev.muster.config.item.Content;
+import dev.muster.config.item.MetadataChange;
+import dev.muster.config.item.Publication;
+import dev.muster.discovery.catalog.ServiceSettings;
 import dev.muster.discovery.catalog.ServiceSettings.WeightRule;
+import dev.muster.discovery.catalog.ServiceSettingsStore;
+import dev.muster.discovery.instance.Actor;
+import dev.muster.discovery.instance.InstanceKey;
+import dev.muster.discovery.registration.HostMaintenance;
+import dev.muster.error.MusterException;
+import dev.muster.format.selector.Selector;
+import dev.muster.service.timeline.EntryKind;
+import dev.muster.service.timeline.ServiceEntries;
 import dev.muster.service.timeline.Timeline;
+import dev.muster.service.timeline.TimelineEntry;
+import dev.muster.service.timeline.Undo;
+import dev.muster.store.core.Bytes;
+import dev.muster.store.replicated.write.Precondition;
+import dev.muster.subscription.ClientIdentity;
+import dev.muster.subscription.ServiceConsumer;
+import dev.muster.subscription.SubscriptionListing;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
 import java.util.Random;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
 /** What a timeline makes of the services' histories, and when their entries can be undone. */
@@ -43,7 +44,9 @@ class TimelineEntriesTest extends HistoryFixture {
   private final HostMaintenance hosts = new HostMaintenance(store, statusWriter, Runnable::run);
 
   private void edit(String service, UnaryOperator<ServiceSettings> change) {
-    new ServiceSettingsStore(Actor.attributing(store, "bob")).update("shop", service, null, change).join();
+    new ServiceSettingsStore(Actor.attributing(store, "bob"))
+        .update("shop", service, null, change)
+        .join();
   }
 
   private void weigh(String service, int weight) {
@@ -51,13 +54,20 @@ class TimelineEntriesTest extends HistoryFixture {
   }
 
   private static ServiceSettings owned(ServiceSettings old) {
-    return new ServiceSettings("team", "", old.metadata(), 0.5, old.protectionMaxMillis(), old.weights(), 1, false);
+    return new ServiceSettings(
+        "team", "", old.metadata(), 0.5, old.protectionMaxMillis(), old.weights(), 1, false);
   }
 
   private void publish(String item, String text) {
     var content = new Content("application/yaml", Bytes.utf8(text));
     new DirectChanges(store)
-        .put("shop", item, content, MetadataChange.NONE, Publication.ANONYMOUS, new Precondition.None())
+        .put(
+            "shop",
+            item,
+            content,
+            MetadataChange.NONE,
+            Publication.ANONYMOUS,
+            new Precondition.None())
         .join()
         .orThrow();
   }
@@ -72,11 +82,16 @@ class TimelineEntriesTest extends HistoryFixture {
   }
 
   private @Nullable Undo undoOf(TimelineEntry entry) {
-    return entries().stream().filter(each -> each.revision() == entry.revision()).findFirst().orElseThrow().undo();
+    return entries().stream()
+        .filter(each -> each.revision() == entry.revision())
+        .findFirst()
+        .orElseThrow()
+        .undo();
   }
 
   private static String describe(TimelineEntry entry) {
-    return "%s by %s: %s -> %s".formatted(entry.kind(), entry.actor(), entry.before(), entry.after());
+    return "%s by %s: %s -> %s"
+        .formatted(entry.kind(), entry.actor(), entry.before(), entry.after());
   }
 
   @Test
@@ -92,7 +107,8 @@ class TimelineEntriesTest extends HistoryFixture {
     edit("cart", TimelineEntriesTest::owned);
     assertNull(undoOf(zero), "the history does not show yet what has changed");
     long later = newest().revision();
-    assertEquals(new Undo.RestoreSettings("cart", owned(ServiceSettings.DEFAULT), later), undoOf(zero));
+    assertEquals(
+        new Undo.RestoreSettings("cart", owned(ServiceSettings.DEFAULT), later), undoOf(zero));
 
     weigh("cart", 5);
     weigh("cart", 0);
@@ -121,7 +137,8 @@ class TimelineEntriesTest extends HistoryFixture {
       weigh("cart", weight);
     }
 
-    assertEquals("WEIGHTS by bob: weights: 149 for all -> weights: 150 for all", describe(newest()));
+    assertEquals(
+        "WEIGHTS by bob: weights: 149 for all -> weights: 150 for all", describe(newest()));
     assertTrue(entries().stream().anyMatch(each -> each.kind() == EntryKind.OUTAGE));
   }
 
@@ -159,7 +176,9 @@ class TimelineEntriesTest extends HistoryFixture {
   }
 
   private List<EntryKind> kindsForOrders(String callerAddress, int untracked) {
-    var consumer = new ServiceConsumer(new ClientIdentity(null, callerAddress, "", ""), new TreeSet<>(Set.of("cart")), 0);
+    var consumer =
+        new ServiceConsumer(
+            new ClientIdentity(null, callerAddress, "", ""), new TreeSet<>(Set.of("cart")), 0);
     var consumers = new SubscriptionListing<>(List.of(consumer), 1, 0, untracked, new TreeSet<>());
     return Timeline.ofApplication(store.local(), "shop", "orders", consumers).since(0).stream()
         .map(TimelineEntry::kind)

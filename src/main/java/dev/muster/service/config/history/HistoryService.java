@@ -1,12 +1,10 @@
 package dev.muster.service.config.history;
 
-import dev.muster.config.change.ForcedUndo;
-import java.util.Map;
-import dev.muster.service.ServiceOperation;
 import dev.muster.access.permission.Address;
 import dev.muster.access.permission.Verb;
 import dev.muster.config.ListPage;
 import dev.muster.config.change.DirectChanges;
+import dev.muster.config.change.ForcedUndo;
 import dev.muster.config.change.HarmRule;
 import dev.muster.config.change.ItemChange;
 import dev.muster.config.change.ItemEdits;
@@ -27,6 +25,7 @@ import dev.muster.service.Call;
 import dev.muster.service.Cursor;
 import dev.muster.service.Deleted;
 import dev.muster.service.NamespaceChecks;
+import dev.muster.service.ServiceOperation;
 import dev.muster.service.Versioned;
 import dev.muster.service.config.ItemKey;
 import dev.muster.service.config.VisibleApplications;
@@ -47,6 +46,7 @@ import io.smallrye.mutiny.Uni;
 import jakarta.inject.Singleton;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -261,7 +261,8 @@ public class HistoryService {
     Function<State, List<ItemChange>> rollback =
         state -> {
           var applications = new VisibleApplications(call, state, namespace);
-          var found = target.apply(new Rollback(state, namespace, authorizer, applications::includes));
+          var found =
+              target.apply(new Rollback(state, namespace, authorizer, applications::includes));
           if (options.isForced()) {
             ForcedUndo.check(state, namespace, point, found);
           }
@@ -273,7 +274,8 @@ public class HistoryService {
             .requiringWithin(Verb.READ, items);
     if (options.isForced()) {
       operation.requiring(Verb.ADMIN, Addresses.namespace(namespace));
-      call.recordAuditDetails(operation.action(), "namespaces/" + namespace, Map.of("force", "true"));
+      call.recordAuditDetails(
+          operation.action(), "namespaces/" + namespace, Map.of("force", "true"));
     }
     return operation.run(() -> submit(call, namespace, rollback, rule, origin, options));
   }

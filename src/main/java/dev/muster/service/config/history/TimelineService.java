@@ -1,19 +1,9 @@
 package dev.muster.service.config.history;
 
-import dev.muster.service.watch.BlockingQueries;
-import dev.muster.subscription.ClusterSubscriptions;
-import dev.muster.service.timeline.EntryKind;
-import dev.muster.store.namespace.NamespaceNodes;
-import dev.muster.subscription.ServiceConsumer;
-import dev.muster.discovery.history.ServiceRecord;
-import dev.muster.subscription.SubscriptionListing;
-import dev.muster.service.timeline.Timeline;
-import dev.muster.service.timeline.TimelineEntry;
 import static dev.muster.concurrent.Blocking.await;
 import static dev.muster.concurrent.Blocking.computeOnWorker;
 
 import dev.muster.config.ListPage;
-import dev.muster.config.application.Application;
 import dev.muster.config.application.ApplicationIndex;
 import dev.muster.config.change.CanaryDiffs;
 import dev.muster.config.change.ChangeTimeline;
@@ -34,9 +24,9 @@ import dev.muster.config.item.Content;
 import dev.muster.config.reason.Reason;
 import dev.muster.config.reason.ReasonKind;
 import dev.muster.config.rollout.Bake;
-import dev.muster.config.rollout.ChangeRollout;
 import dev.muster.config.rollout.Rollout;
 import dev.muster.config.rollout.Rollouts;
+import dev.muster.discovery.history.ServiceRecord;
 import dev.muster.error.ErrorCode;
 import dev.muster.error.MusterException;
 import dev.muster.service.Addresses;
@@ -48,13 +38,20 @@ import dev.muster.service.Versioned;
 import dev.muster.service.Visibility;
 import dev.muster.service.config.VisibleApplications;
 import dev.muster.service.namespace.NamespaceQueries;
+import dev.muster.service.timeline.EntryKind;
+import dev.muster.service.timeline.Timeline;
+import dev.muster.service.timeline.TimelineEntry;
+import dev.muster.service.watch.BlockingQueries;
 import dev.muster.service.watch.ReadOptions;
 import dev.muster.store.core.Node;
 import dev.muster.store.core.State;
+import dev.muster.store.namespace.NamespaceNodes;
+import dev.muster.subscription.ClusterSubscriptions;
+import dev.muster.subscription.ServiceConsumer;
+import dev.muster.subscription.SubscriptionListing;
 import io.smallrye.mutiny.Uni;
 import jakarta.inject.Singleton;
 import java.time.Instant;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -74,7 +71,8 @@ public class TimelineService {
   private final BlockingQueries queries;
   private final ClusterSubscriptions subscriptions;
 
-  TimelineService(NamespaceQueries lists, BlockingQueries queries, ClusterSubscriptions subscriptions) {
+  TimelineService(
+      NamespaceQueries lists, BlockingQueries queries, ClusterSubscriptions subscriptions) {
     this.queries = queries;
     this.subscriptions = subscriptions;
     this.lists = lists;
@@ -121,7 +119,10 @@ public class TimelineService {
       @Nullable String whyNoDiff) {}
 
   public record TimelineEventPage(
-      String namespace, List<TimelineEvent> entries, @Nullable String next, @Nullable Boolean filtered) {}
+      String namespace,
+      List<TimelineEvent> entries,
+      @Nullable String next,
+      @Nullable Boolean filtered) {}
 
   /** An entry of any kind. */
   public record TimelineEvent(
@@ -139,7 +140,12 @@ public class TimelineService {
 
   /** Lists the entries of all kinds. Only the nodes' memory knows who watches which service. */
   public Uni<Versioned<TimelineEventPage>> listAll(
-      Call call, String namespace, TimelineFilter filter, boolean diff, Cursor cursor, ReadOptions options) {
+      Call call,
+      String namespace,
+      TimelineFilter filter,
+      boolean diff,
+      Cursor cursor,
+      ReadOptions options) {
     Timeline.Position start = position(cursor);
     String app = filter.app;
     return call.list(Addresses.namespace(NamespaceChecks.requireName(namespace)))
@@ -147,7 +153,9 @@ public class TimelineService {
           State state = await(queries.state(call, options));
           NamespaceChecks.requireExists(state, namespace);
           var consumers =
-              app == null ? null : await(subscriptions.consumers(NamespaceNodes.services(namespace)));
+              app == null
+                  ? null
+                  : await(subscriptions.consumers(NamespaceNodes.services(namespace)));
           Visibility items = call.visibility(Addresses.configs(namespace));
           Visibility services = call.visibility(Addresses.services(namespace));
           return computeOnWorker(() -> {
@@ -157,13 +165,18 @@ public class TimelineService {
                     ? Timeline.ofNamespace(state, namespace)
                     : builder.timelineOf(app, consumers);
             Timeline.Slice slice =
-                timeline.visibleTo(items, services).between(filter.since, filter.until).page(start, cursor.limit());
+                timeline
+                    .visibleTo(items, services)
+                    .between(filter.since, filter.until)
+                    .page(start, cursor.limit());
             Timeline.Position next = slice.next();
             var page =
                 new TimelineEventPage(
                     namespace,
                     builder.describeAll(slice.entries()),
-                    next == null ? null : cursor.next(next.belowRevision() + "/" + next.beforeMillis()),
+                    next == null
+                        ? null
+                        : cursor.next(next.belowRevision() + "/" + next.beforeMillis()),
                     items.isFiltered() ? items.flag() : services.flag());
             return Versioned.at(state.revision(), page).largeIf(true);
           });
@@ -176,7 +189,8 @@ public class TimelineService {
     }
     try {
       String[] parts = cursor.after().split("/", 2);
-      return new Timeline.Position(Long.parseLong(parts[0]), Long.parseLong(parts[parts.length - 1]));
+      return new Timeline.Position(
+          Long.parseLong(parts[0]), Long.parseLong(parts[parts.length - 1]));
     } catch (NumberFormatException malformed) {
       throw Cursor.invalid();
     }

@@ -35,15 +35,18 @@ public record ChangeOptions(
    */
   public ChangeOptions withDefaultRollout(State state, String namespace) {
     var plan = allowsDefault && canary == null ? DefaultRollout.of(state, namespace) : canary;
-    return new ChangeOptions(dryRun, diff, review, plan, allowsDefault, write, seenRevision, isForced);
+    return new ChangeOptions(
+        dryRun, diff, review, plan, allowsDefault, write, seenRevision, isForced);
   }
 
   public ChangeOptions withSeenRevision(long revision) {
-    return new ChangeOptions(dryRun, diff, review, canary, allowsDefault, write, revision, isForced);
+    return new ChangeOptions(
+        dryRun, diff, review, canary, allowsDefault, write, revision, isForced);
   }
 
   public ChangeOptions forced() {
-    return new ChangeOptions(dryRun, diff, review, canary, allowsDefault, write, seenRevision, true);
+    return new ChangeOptions(
+        dryRun, diff, review, canary, allowsDefault, write, seenRevision, true);
   }
 
   /** Returns whether only the default rollout keeps these changes from being published at once. */

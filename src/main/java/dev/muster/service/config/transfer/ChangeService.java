@@ -1,6 +1,5 @@
 package dev.muster.service.config.transfer;
 
-import dev.muster.config.review.ChangeRule;
 import dev.muster.config.RejectedWriteException;
 import dev.muster.config.WriteResult.Rejected;
 import dev.muster.config.change.Blocker;
@@ -16,6 +15,7 @@ import dev.muster.config.change.request.Submission;
 import dev.muster.config.change.request.Submission.Outcome;
 import dev.muster.config.history.Origin;
 import dev.muster.config.item.Publication;
+import dev.muster.config.review.ChangeRule;
 import dev.muster.error.ErrorCode;
 import dev.muster.error.MusterException;
 import dev.muster.service.Call;
@@ -107,7 +107,8 @@ public class ChangeService {
             .withOrigin(origin)
             .withInitiator(new CallInitiator(call, write, state, namespace))
             .withRule(rule)
-            .withReviewStatus(options.isForced() ? ChangeRule.ReviewStatus.FORCED : ChangeRule.ReviewStatus.NONE)
+            .withReviewStatus(
+                options.isForced() ? ChangeRule.ReviewStatus.FORCED : ChangeRule.ReviewStatus.NONE)
             .withEndsRollouts(write.endsRollouts())
             .withReveal(item -> SecretAccess.tryReveal(call, new ItemKey(namespace, item)));
     var route =

@@ -1,22 +1,23 @@
 package dev.muster.config.change.request;
 
-import dev.muster.error.ErrorCode;
-import dev.muster.config.change.ForcedUndo;
-import java.util.Map;
-import dev.muster.config.item.MetadataChange;
-import dev.muster.error.MusterException;
-import dev.muster.config.namespace.Namespaces;
-import org.jspecify.annotations.Nullable;
-import dev.muster.config.history.Point;
-import dev.muster.config.RejectedWriteException;
-import dev.muster.config.change.Rollback;
-import dev.muster.store.core.State;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import org.junit.jupiter.api.function.Executable;
+
+import dev.muster.config.RejectedWriteException;
+import dev.muster.config.change.ForcedUndo;
+import dev.muster.config.change.Rollback;
+import dev.muster.config.history.Point;
+import dev.muster.config.item.MetadataChange;
+import dev.muster.config.namespace.Namespaces;
+import dev.muster.error.ErrorCode;
+import dev.muster.error.MusterException;
 import dev.muster.service.Errors;
+import dev.muster.store.core.State;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.function.Executable;
 
 /** Which rollbacks an administrator may publish without approvals. */
 class ForcedUndoTest extends PipelineFixture {
@@ -26,12 +27,14 @@ class ForcedUndoTest extends PipelineFixture {
 
   private void force(long revision) {
     State state = store.local();
-    ForcedUndo.check(state, "n", Point.ofRevision(revision - 1), new Rollback(state, "n").undo(revision));
+    ForcedUndo.check(
+        state, "n", Point.ofRevision(revision - 1), new Rollback(state, "n").undo(revision));
   }
 
   private void forceTo(long revision, @Nullable String application) {
     Point point = Point.ofRevision(revision);
-    ForcedUndo.check(store.local(), "n", point, new Rollback(store.local(), "n").to(point, application, true));
+    ForcedUndo.check(
+        store.local(), "n", point, new Rollback(store.local(), "n").to(point, application, true));
   }
 
   private static void assertRefused(String reason, Executable rollback) {

@@ -84,7 +84,8 @@ public class RollbackResource {
       throw MusterException.invalidParameter("shared", "needs 'app' and 'to'");
     }
     if (force && !change.options().isDirect()) {
-      throw MusterException.invalidParameter("force", "cannot be combined with a review or a canary");
+      throw MusterException.invalidParameter(
+          "force", "cannot be combined with a review or a canary");
     }
     ChangeOptions asked = force ? change.options().forced() : change.options();
     ChangeOptions options =

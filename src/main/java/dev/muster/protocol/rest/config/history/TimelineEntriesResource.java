@@ -1,19 +1,19 @@
 package dev.muster.protocol.rest.config.history;
 
-import dev.muster.service.Action;
+import static dev.muster.protocol.rest.binding.CurrentRequest.call;
+
 import dev.muster.protocol.rest.binding.Attribution;
 import dev.muster.protocol.rest.binding.PageParams;
 import dev.muster.protocol.rest.binding.Performs;
 import dev.muster.protocol.rest.binding.ReadParams;
 import dev.muster.protocol.rest.openapi.Statuses;
-import dev.muster.service.config.history.TimelineService;
-import dev.muster.service.timeline.UndoService;
-import io.smallrye.mutiny.Uni;
+import dev.muster.service.Action;
 import dev.muster.service.Versioned;
-import static dev.muster.protocol.rest.binding.CurrentRequest.call;
-
+import dev.muster.service.config.history.TimelineService;
 import dev.muster.service.config.history.TimelineService.TimelineEventPage;
+import dev.muster.service.timeline.UndoService;
 import dev.muster.service.timeline.UndoService.EntryUndone;
+import io.smallrye.mutiny.Uni;
 import jakarta.ws.rs.BeanParam;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.POST;
@@ -45,7 +45,8 @@ public class TimelineEntriesResource {
       @BeanParam TimelineParams part,
       @BeanParam PageParams page,
       @BeanParam ReadParams read) {
-    return timeline.listAll(call(), namespace, part.filter(), part.diff(), page.cursor(), read.options());
+    return timeline.listAll(
+        call(), namespace, part.filter(), part.diff(), page.cursor(), read.options());
   }
 
   @POST

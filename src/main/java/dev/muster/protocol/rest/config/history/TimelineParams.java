@@ -1,14 +1,15 @@
 package dev.muster.protocol.rest.config.history;
 
-import org.jspecify.annotations.Nullable;
 import dev.muster.config.history.Point;
+import dev.muster.service.config.history.TimelineService.TimelineFilter;
 import org.eclipse.microprofile.openapi.annotations.parameters.Parameter;
 import org.jboss.resteasy.reactive.RestQuery;
-import dev.muster.service.config.history.TimelineService.TimelineFilter;
+import org.jspecify.annotations.Nullable;
 
 /** The parameters that select a part of a namespace's timeline. */
 public record TimelineParams(
-    @Parameter(description = "Lists only what concerns this application, including its shared items")
+    @Parameter(
+            description = "Lists only what concerns this application, including its shared items")
         @RestQuery
         @Nullable String app,
     @Parameter(description = "Starts after this revision, or a time such as `2027-01-31T14:00:00Z`")

@@ -2,7 +2,6 @@ package dev.muster.protocol.rest.config.history;
 
 import static dev.muster.protocol.rest.binding.CurrentRequest.call;
 
-import dev.muster.config.history.Point;
 import dev.muster.protocol.rest.binding.Attribution;
 import dev.muster.protocol.rest.binding.PageParams;
 import dev.muster.protocol.rest.binding.Performs;
@@ -12,7 +11,6 @@ import dev.muster.service.Deleted;
 import dev.muster.service.Versioned;
 import dev.muster.service.config.history.BakeService;
 import dev.muster.service.config.history.TimelineService;
-import dev.muster.service.config.history.TimelineService.TimelineFilter;
 import dev.muster.service.config.history.TimelineService.TimelinePage;
 import io.smallrye.mutiny.Uni;
 import jakarta.ws.rs.BeanParam;
@@ -23,8 +21,6 @@ import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.eclipse.microprofile.openapi.annotations.parameters.Parameter;
 import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 import org.jboss.resteasy.reactive.RestPath;
-import org.jboss.resteasy.reactive.RestQuery;
-import org.jspecify.annotations.Nullable;
 
 @Path("/api/v1/namespaces/{namespace}/changes")
 @Tag(name = "Configuration")
@@ -48,7 +44,8 @@ public class TimelineResource {
       @BeanParam TimelineParams part,
       @BeanParam PageParams page,
       @BeanParam PollParams poll) {
-    return timeline.list(call(), namespace, part.filter(), part.diff(), page.cursor(), poll.options());
+    return timeline.list(
+        call(), namespace, part.filter(), part.diff(), page.cursor(), poll.options());
   }
 
   @DELETE
