@@ -454,6 +454,7 @@ TimelineEvent:
 
 EntryUndone:
   undone: The revision of the entry that was undone
+  revision: A revision at which the undo has taken effect
   warnings: Says so if no instance of the service is serving afterwards; otherwise absent
 
 TimelineChange:

@@ -1,5 +1,6 @@
 package dev.muster.discovery.history;
 
+import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import java.util.Collections;
 import java.util.List;
@@ -83,11 +84,13 @@ public record HistoryEntry(
         edit);
   }
 
+  @JsonIgnore
   public boolean isSettings() {
     return type.equals(SETTINGS);
   }
 
   /** Returns whether instances have failed or crashed, as opposed to being stopped on purpose. */
+  @JsonIgnore
   public boolean isFailure() {
     return type.equals(REMOVED)
         ? CRASHES.contains(cause)

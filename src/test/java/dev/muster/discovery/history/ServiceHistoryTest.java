@@ -309,9 +309,9 @@ class ServiceHistoryTest extends HistoryFixture {
     advance(REMOVAL_MILLIS + HistoryLimits.DEGRADED_AFTER_MILLIS);
     Node stored = ServiceRecord.findNode(store.local(), CART);
     ServiceRecord record = record();
-    // The revision depends on the number of features.
-    String text =
-        stored.attributes() + "\n" + stored.data().utf8().replaceFirst("\\d+", "0") + "\n";
+    // The revisions depend on the number of features, and the golden entries are older than theirs.
+    String json = stored.data().utf8().replaceAll(",\"revision\":\\d+", "");
+    String text = stored.attributes() + "\n" + json.replaceFirst("\\d+", "0") + "\n";
 
     assertEquals(Files.readString(Paths.get(GOLDEN)), text);
     assertEquals(

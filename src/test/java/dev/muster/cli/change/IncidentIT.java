@@ -17,12 +17,17 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import org.eclipse.microprofile.config.inject.ConfigProperty;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.io.TempDir;
+import dev.muster.cluster.MusterProcess;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -30,31 +35,36 @@ import org.junit.jupiter.api.Test;
  * An on-call engineer without {@code admin} finds the cause of an outage of {@code orders}, which
  * calls {@code payments}, with one command, and undoes it with another.
  */
-@QuarkusTest
-@TestProfile(TokensOnly.class)
 @Tag("extended")
-class IncidentTest extends CliFixture {
+class IncidentIT extends CliFixture {
   private static final String HOST = "192.0.2.162";
 
-  @ConfigProperty(name = "muster.data.dir")
-  Path data;
+  @TempDir private static Path home;
+  private static MusterProcess node;
+  private static String admin;
 
-  private @Nullable String admin;
   private String onCall;
   private String process;
 
-  @Override
-  protected Run run(ByteArrayOutputStream out, String... arguments) {
-    if (admin == null) {
-      Path file = data.resolve("admin-token");
-      Await.until("the first token exists", () -> Files.exists(file));
-      admin = assertDoesNotThrow(() -> Files.readString(file)).strip();
-      environment.put("MUSTER_TOKEN", admin);
-    }
-    return super.run(out, arguments);
+  @BeforeAll
+  static void start() throws IOException {
+    node = new MusterProcess("n1", home.resolve("data"), home);
+    node.set("muster.access.tokens-on-loopback", "true").start().awaitReady();
+    admin = Files.readString(home.resolve("data/admin-token")).strip();
+    RestAssured.port = node.httpPort();
   }
 
-  private Run runAs(@Nullable String token, int exit, String line) {
+  @AfterAll
+  static void stop() {
+    RestAssured.port = RestAssured.UNDEFINED_PORT;
+    node.close();
+  }
+
+  IncidentIT() {
+    environment.put("MUSTER_TOKEN", admin);
+  }
+
+  private Run runAs(String token, int exit, String line) {
     environment.put("MUSTER_TOKEN", token);
     Run run = exits(exit, line.split(" ", -1));
     environment.put("MUSTER_TOKEN", admin);
@@ -98,11 +108,12 @@ class IncidentTest extends CliFixture {
 
   /** Waits until the application's timeline begins with an entry of a kind, and returns that. */
   private JsonNode first(String kind) throws IOException {
-    Await.until(
-        "the timeline begins with " + kind,
-        () -> {
+    Await.that("the timeline begins with " + kind)
+        .atMost(Duration.ofSeconds(30))
+        .untilAsserted(() -> {
           lookUpPayments();
-          return assertDoesNotThrow(() -> timeline(onCall)).at("/0/kind").asText().equals(kind);
+          JsonNode entries = timeline(onCall);
+          assertEquals(kind, entries.at("/0/kind").asText(), entries::toString);
         });
     JsonNode entry = timeline(onCall).path(0);
     assertTrue(Instant.parse(entry.path("at").asText()).isAfter(Instant.now().minusSeconds(600)));
