@@ -29,7 +29,7 @@ final class ClientTable {
 
   private final Map<Role, WatchSet> byRole = new EnumMap<>(Role.class);
 
-  /** The subscribers and the caches of each service, which its drains must consider. */
+  /** The callers of each service. Its drains must consider the subscribers and the caches. */
   private final Map<String, WatchSet> byService = new ConcurrentHashMap<>();
 
   private final Set<String> arrivals = ConcurrentHashMap.newKeySet();
@@ -107,7 +107,7 @@ final class ClientTable {
       return limiting;
     }
     all(role).watches.add(watch);
-    if (role == Role.SUBSCRIBER || role == Role.CACHE) {
+    if (role.isCaller()) {
       // Atomic with the removal of an unused set in sweep.
       byService.compute(
           serviceKey(role, service),
@@ -124,7 +124,7 @@ final class ClientTable {
   void release(ClientWatch watch) {
     Role role = watch.key.role();
     all(role).watches.remove(watch);
-    if (role == Role.SUBSCRIBER || role == Role.CACHE) {
+    if (role.isCaller()) {
       of(role, watch.key.path()).watches.remove(watch);
     }
     if (role.isCharged()) {
@@ -149,7 +149,29 @@ final class ClientTable {
 
   /** Caches are indexed in lower case, because Eureka and Consul clients ignore case. */
   private static String serviceKey(Role role, String service) {
-    return role == Role.CACHE ? "cache " + service.toLowerCase(Locale.ROOT) : service;
+    return switch (role) {
+      case CACHE -> "cache " + service.toLowerCase(Locale.ROOT);
+      case LOOKUP -> "lookup " + service;
+      default -> service;
+    };
+  }
+
+  /**
+   * Returns the names of the services below a path that have a caller, without visiting the
+   * clients. They include {@link SubscriptionRegistry#ALL_SERVICES} if a client is untracked.
+   */
+  List<String> calledServices(String parent) {
+    String prefix = parent + "/";
+    Stream<String> names =
+        byService.values().stream()
+            .flatMap(set -> set.watches.stream().limit(1))
+            .map(watch -> watch.key.path())
+            .filter(path -> path.startsWith(prefix))
+            .map(path -> path.substring(prefix.length()));
+    boolean knowsAll = untracked(Stream.of(Role.values()).filter(Role::isCaller).toList()) == 0;
+    return Stream.concat(names, knowsAll ? Stream.of() : Stream.of(SubscriptionRegistry.ALL_SERVICES))
+        .distinct()
+        .toList();
   }
 
   /** Copies the matching watches of some roles, in the order of the roles. */

@@ -142,6 +142,23 @@ public final class ClusterSubscriptions {
         .thenApply(all -> all.distinct(each -> each.identity().key(), ServiceConsumer::merge));
   }
 
+  /**
+   * Returns the names of the services below a path that a client watches or has recently looked up.
+   * The set ignores case, as Eureka's and Consul's clients do. It has {@link
+   * SubscriptionRegistry#ALL_SERVICES} if a client reads all services, or some clients are unknown.
+   */
+  public CompletableFuture<Set<String>> calledServices(Path services) {
+    return send(allNodes(), SubscriptionCodec.calledServices(services), TIMEOUT_MILLIS)
+        .thenApply(responses -> {
+          Set<String> names = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
+          responses.byNode.values().forEach(names::addAll);
+          if (!responses.silent.isEmpty()) {
+            names.add(SubscriptionRegistry.ALL_SERVICES);
+          }
+          return names;
+        });
+  }
+
   /** Lists watched items and prefixes with their listener counts. */
   public CompletableFuture<ListenerCounts> listenerCounts(PageRequest page) {
     var request = SubscriptionCodec.counts(store.local().revision(), page);

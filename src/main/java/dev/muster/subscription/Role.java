@@ -18,6 +18,11 @@ enum Role {
   /** The roles that the list of clients shows. */
   static final List<Role> LISTED = List.of(LISTENER, SUBSCRIBER, READER);
 
+  /** Returns whether such a watch stands for a caller of a service, and is indexed by it. */
+  boolean isCaller() {
+    return this == SUBSCRIBER || this == CACHE || this == LOOKUP;
+  }
+
   /** Returns whether such a watch is charged to the memory budget, besides being counted. */
   boolean isCharged() {
     return this == LISTENER || this == SUBSCRIBER;

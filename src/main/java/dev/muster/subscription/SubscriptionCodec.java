@@ -48,6 +48,9 @@ final class SubscriptionCodec {
   private static final int CONFIRM = 4;
   private static final int UNSUBSCRIBE = 5;
 
+  /** Its path is the parent of a namespace's services. */
+  private static final int CALLED = 6;
+
   // Request types on the LISTENERS topic.
   private static final int ITEM = 1;
   private static final int COUNTS = 2;
@@ -114,6 +117,10 @@ final class SubscriptionCodec {
         UNSUBSCRIBE, service, out -> out.writeUTF(client), (in, node) -> in.readBoolean());
   }
 
+  static Request<List<String>> calledServices(Path services) {
+    return request(CALLED, services, out -> {}, (in, node) -> readList(in, data -> in.readUTF()));
+  }
+
   static CompletableFuture<byte[]> serveSubscribers(byte[] request, SubscriptionRegistry registry) {
     return PeerCodec.read(VERSION, request, in -> serveSubscribers(in, registry));
   }
@@ -142,6 +149,11 @@ final class SubscriptionCodec {
         boolean found = registry.unsubscribe(service, in.readUTF());
         yield CompletableFuture.completedFuture(
             PeerCodec.write(VERSION, out -> out.writeBoolean(found)));
+      }
+      case CALLED -> {
+        List<String> names = registry.table.calledServices(service.toString());
+        yield CompletableFuture.completedFuture(
+            PeerCodec.write(VERSION, out -> writeNames(out, names)));
       }
       case CONFIRM -> {
         String client = in.readUTF();
@@ -203,15 +215,15 @@ final class SubscriptionCodec {
 
   /** Announces clients that now poll the sender. The response is empty, without a version byte. */
   static Request<Boolean> arrivals(List<String> clients) {
-    PeerCodec.Writer body =
-        out -> {
-          out.writeInt(clients.size());
-          for (String client : clients) {
-            out.writeUTF(client);
-          }
-        };
-    var bytes = request(ARRIVALS, 0, body, (in, node) -> true).bytes;
+    var bytes = request(ARRIVALS, 0, out -> writeNames(out, clients), (in, node) -> true).bytes;
     return new Request<>(Topic.LISTENERS, bytes, (response, node) -> true);
+  }
+
+  private static void writeNames(DataOutputStream out, List<String> names) throws IOException {
+    out.writeInt(names.size());
+    for (String name : names) {
+      out.writeUTF(name);
+    }
   }
 
   static CompletableFuture<byte[]> serveListeners(byte[] request, SubscriptionRegistry registry) {

@@ -62,7 +62,7 @@ class ProblemMetrics {
 
   private static Tags tags(Finding problem) {
     ProblemKind kind = problem.kind();
-    return Tags.of("kind", ProblemKind.text(kind), "severity", ProblemKind.text(kind.severity))
+    return Tags.of("kind", ProblemKind.text(kind), "severity", ProblemKind.text(problem.severity()))
         .and("member", kind.scope == ProblemKind.Scope.MEMBER ? problem.subject() : "");
   }
 }

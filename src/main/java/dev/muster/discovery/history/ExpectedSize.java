@@ -43,8 +43,9 @@ public record ExpectedSize(List<Missing> missing, long replacementsAfter) {
    * The size now, and what must be stored to work it out the next time.
    *
    * @param silent the registered instances that have served, and whose leases have expired
+   * @param lastHeardMillis when the last of those and of the removed ones fell silent, or 0
    */
-  public record Counted(int expected, int silent, ExpectedSize next) {}
+  public record Counted(int expected, int silent, long lastHeardMillis, ExpectedSize next) {}
 
   int missingCount() {
     return missing.stream().mapToInt(Missing::count).sum();
@@ -112,7 +113,12 @@ public record ExpectedSize(List<Missing> missing, long replacementsAfter) {
     for (long sinceMillis : silentSince) {
       expected -= take(replacements, sinceMillis) == null ? 0 : 1;
     }
-    return new Counted(expected, silentSince.size(), new ExpectedSize(left, usedRevision));
+    long lastHeardMillis =
+        Math.max(
+            silentSince.isEmpty() ? 0 : silentSince.getLast(),
+            missing.isEmpty() ? 0 : missing.getLast().silentSinceMillis);
+    return new Counted(
+        expected, silentSince.size(), lastHeardMillis, new ExpectedSize(left, usedRevision));
   }
 
   /** Removes and returns the oldest instance that has registered after a time, or null. */

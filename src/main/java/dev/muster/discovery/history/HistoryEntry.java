@@ -50,6 +50,20 @@ public record HistoryEntry(
     return type.equals(SERVING) || (type.equals(ARRIVED) && cause.isEmpty());
   }
 
+  boolean isLoss() {
+    return type.equals(LEFT) || type.equals(REMOVED);
+  }
+
+  /** Returns whether somebody has taken the instances out of traffic. */
+  public boolean isWithdrawal() {
+    return type.equals(LEFT) && List.of("maintenance", "drained", "offline", "weight").contains(cause);
+  }
+
+  /** Returns whether the instances had fallen silent some time before the entry was made. */
+  boolean isSilence() {
+    return cause.equals("silent") || cause.equals("kept") || cause.equals("expired");
+  }
+
   boolean hasKindOf(HistoryEntry other) {
     return type.equals(other.type) && cause.equals(other.cause);
   }

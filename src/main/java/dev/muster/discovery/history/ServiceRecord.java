@@ -105,6 +105,11 @@ public record ServiceRecord(
     return owner != null && record.stat().modifiedRevision() > owner.stat().createdRevision();
   }
 
+  /** Returns the parent of a namespace's records, whose children are named like the services. */
+  public static @Nullable Node folder(State state, String namespace) {
+    return state.tree().find(ALL.child(namespace));
+  }
+
   /** Returns when a service's history was last written, or null if it has none. */
   public static @Nullable Long lastWriteMillis(State state, Path service) {
     Node record = findNode(state, service);

@@ -93,9 +93,6 @@ final class ServiceUpdate {
         counted.expected() >= DEGRADED_SIZE_MIN && 2 * counts.serving() < counted.expected();
     boolean isDegraded = isBelowHalf && (hasLasted || was.degraded() != null);
     String share = counts.serving() + " of " + counted.expected();
-    Long lostMillis = counts.isDown() ? lostMillis(was, counted, hasLasted, clock) : null;
-    var condition =
-        new Condition(lostMillis, isDegraded ? share : null, !counted.next().missing().isEmpty());
 
     List<Change> changes = new ArrayList<>();
     if (isDegraded != (was.degraded() != null)) {
@@ -107,6 +104,9 @@ final class ServiceUpdate {
       timeline.add(
           new ServiceRecord.ServiceSample(clock.millis(), counts.serving(), counted.expected()));
     }
+    Long lostMillis = counts.isDown() ? lostMillis(was, counted, hasLasted, timeline, clock) : null;
+    var condition =
+        new Condition(lostMillis, isDegraded ? share : null, !counted.next().missing().isEmpty());
     timeline.forget(atMillis -> clock.ageMillis(atMillis) > HistoryLimits.RETENTION_MILLIS);
     timeline.fit(bytesMax);
     boolean isSame =
@@ -132,14 +132,25 @@ final class ServiceUpdate {
    * failure while it shuts down.
    */
   private @Nullable Long lostMillis(
-      Condition was, ExpectedSize.Counted counted, boolean hasLasted, ClusterClock clock) {
-    if (lossMillis != null) {
-      return lossMillis;
-    }
+      Condition was,
+      ExpectedSize.Counted counted,
+      boolean hasLasted,
+      Timeline timeline,
+      ClusterClock clock) {
     if (was.lostMillis() != null && !hasServed) {
       return was.lostMillis();
     }
-    return counted.silent() > 0 || (hasLasted && hasFailing(counted)) ? clock.millis() : null;
+    if (lossMillis == null && counted.silent() == 0 && !(hasLasted && hasFailing(counted))) {
+      return null;
+    }
+    Outage outage = Outage.of(timeline.entries, timeline.samples);
+    if (outage == null) {
+      return lossMillis != null ? lossMillis : clock.millis();
+    }
+    // A crash is noticed only when its lease expires.
+    return outage.losses().getFirst().isSilence() && counted.lastHeardMillis() > 0
+        ? Math.min(outage.sinceMillis(), counted.lastHeardMillis())
+        : outage.sinceMillis();
   }
 
   /** Returns whether a service without a serving instance has registered ones that should serve. */

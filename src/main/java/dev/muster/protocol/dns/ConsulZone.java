@@ -152,6 +152,9 @@ final class ConsulZone implements AuthoritativeZone {
       Snapshot snapshot, ConsulName query, Name name, int type, int answersMax) {
     List<ServiceView> services = services(snapshot, query);
     services.forEach(service -> snapshot.markAnswered(service, settings.ttlSeconds()));
+    if (services.isEmpty()) {
+      snapshot.markMissed(consul.namespace(), ForeignNames.escape(query.subject()));
+    }
     Function<List<Target>, Answer> prepare = all -> prepare(all, query.tag(), type);
     if (services.size() == 1) {
       ServiceView service = services.get(0);

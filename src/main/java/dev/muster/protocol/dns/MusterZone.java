@@ -202,6 +202,7 @@ final class MusterZone implements AuthoritativeZone {
     NameMatch service =
         NameMatch.find(snapshot.services(namespace), ForeignNames.escape(query.service()));
     if (service.name() == null || service.name().equals(AgentOptions.NODES_SERVICE)) {
+      snapshot.markMissed(namespace, ForeignNames.escape(query.service()));
       return service.emptyNonTerminal() && query.constraints().isEmpty() && query.port() == null
           ? new Resolved(query, null, name)
           : null;

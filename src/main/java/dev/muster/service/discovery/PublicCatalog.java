@@ -1,5 +1,6 @@
 package dev.muster.service.discovery;
 
+import dev.muster.discovery.history.ServiceRecord;
 import dev.muster.discovery.instance.InstanceKey;
 import dev.muster.service.watch.BlockingQueries;
 import dev.muster.store.core.Path;
@@ -78,6 +79,19 @@ public final class PublicCatalog {
           InstanceKey.SERVICES + "/" + service.namespace() + "/" + service.name(),
           revision(),
           InstanceCaching.afterTtl(ttlSeconds));
+    }
+
+    /**
+     * Notes a question for a service that does not exist. If the service has crashed, the question
+     * shows that its outage has callers. Other names are not recorded, because anyone can send them.
+     */
+    public void markMissed(String namespace, String text) {
+      for (String name : CaseInsensitiveNames.find(ServiceRecord.folder(state, namespace), text)) {
+        Path service = NamespaceNodes.services(namespace).child(name);
+        if (ServiceRecord.conditionOf(state, service).lostMillis() != null) {
+          readers.recordLookup(DNS_CLIENTS, service.toString());
+        }
+      }
     }
 
     public long revision() {

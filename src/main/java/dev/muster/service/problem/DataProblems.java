@@ -11,13 +11,8 @@ import dev.muster.config.review.ChangeRequest;
 import dev.muster.config.rollout.Bake;
 import dev.muster.config.rollout.ChangeRollout;
 import dev.muster.config.rollout.RolloutPlan.RolloutStatus;
-import dev.muster.discovery.catalog.ServiceSettings;
-import dev.muster.discovery.catalog.TrafficCounts;
-import dev.muster.discovery.history.ServiceHealth;
-import dev.muster.discovery.history.ServiceHealth.ServiceStatus;
 import dev.muster.discovery.history.ServiceRecord;
 import dev.muster.discovery.instance.InstanceKey;
-import dev.muster.discovery.protection.Protection;
 import dev.muster.discovery.protection.Zones;
 import dev.muster.discovery.registration.HostMaintenance;
 import dev.muster.service.config.rollout.RegisteredInstances;
@@ -29,15 +24,12 @@ import dev.muster.store.namespace.StandbyNodes;
 import dev.muster.store.replicated.ReplicatedStore;
 import dev.muster.supervision.run.Rejections;
 import java.time.Duration;
-import java.time.Instant;
-import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /** Finds the problems of quotas, services and changes in one state. Single-use. */
 final class DataProblems {
@@ -111,7 +103,7 @@ final class DataProblems {
     var conditions = ServiceRecord.conditions(state, name);
     Stream.concat(services.keySet().stream(), conditions.keySet().stream())
         .distinct()
-        .forEach(service -> addService(name, service, services.get(service)));
+        .forEach(service -> found.addAll(ServiceProblems.find(state, name, service)));
     var requests = state.tree().children(ChangeRequest.path(name));
     requests.forEach((number, stored) -> addRequest(name, ChangeRequest.read(number, stored)));
     UnfinishedChange.incomplete(state, name).forEach(this::addIfStopped);
@@ -144,40 +136,6 @@ final class DataProblems {
     // A quota of 0 turns a feature off.
     if (max > 0 && used >= USED_SHARE_MAX * max) {
       found.add(ProblemKind.QUOTA_NEAR_LIMIT.at(namespace, quota, 100 * used / max + "%"));
-    }
-  }
-
-  private void addService(String namespace, String name, @Nullable Node service) {
-    var health = ServiceHealth.of(state, NamespaceNodes.services(namespace).trustedChild(name));
-    TrafficCounts counts = health.counts();
-    String unhealthy = counts.unhealthy() + " of " + counts.instances();
-    String serving = counts.serving() + " of " + health.expected();
-    boolean isProtected = service != null && Protection.stored(service) != null;
-    if (isProtected) {
-      found.add(ProblemKind.SERVICE_PROTECTED.at(namespace, name, unhealthy));
-    }
-    if (counts.isDown() && counts.instances() > 0) {
-      var kind =
-          counts.unhealthy() == 0 ? ProblemKind.SERVICE_DRAINED : ProblemKind.NO_HEALTHY_INSTANCE;
-      found.add(kind.at(namespace, name, unhealthy));
-    } else if (counts.unhealthy() > 0 && !isProtected) {
-      found.add(ProblemKind.INSTANCES_UNHEALTHY.at(namespace, name, unhealthy));
-    }
-    if (health.isDegraded()) {
-      found.add(ProblemKind.SERVICE_DEGRADED.at(namespace, name, serving));
-    }
-    if (health.status() == ServiceStatus.IMPAIRED && !isProtected) {
-      found.add(ProblemKind.SERVICE_IMPAIRED.at(namespace, name, serving));
-    }
-    Long lostMillis = health.lostMillis();
-    if (lostMillis != null) {
-      // Laptops and jobs end in the same way, and have no owner.
-      var kind =
-          ServiceSettings.of(service).owner().isEmpty()
-              ? ProblemKind.SERVICE_ENDED
-              : ProblemKind.SERVICE_LOST;
-      Instant since = Instant.ofEpochMilli(lostMillis).truncatedTo(ChronoUnit.SECONDS);
-      found.add(kind.at(namespace, name, since));
     }
   }
 

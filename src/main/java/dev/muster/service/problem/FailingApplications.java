@@ -12,7 +12,6 @@ import dev.muster.supervision.traffic.Stretch;
 import dev.muster.supervision.traffic.Totals;
 import dev.muster.supervision.traffic.Traffic;
 import dev.muster.supervision.traffic.TrafficLimits;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -29,9 +28,6 @@ import org.jspecify.annotations.Nullable;
  * thread-safe.
  */
 final class FailingApplications {
-  /** How long before the failures a change is worth naming. Restarts can delay its effect. */
-  private static final long LEAD_MILLIS = Duration.ofMinutes(10).toMillis();
-
   private final Traffic traffic;
   private final ClusterClock clock;
   private List<Finding> found = List.of();
@@ -75,7 +71,8 @@ final class FailingApplications {
         notices.add(
             ProblemKind.APPLICATION_FAILING
                 .at(key.namespace(), key.application(), describe(failing))
-                .ofChange(items, 0));
+                .ofChange(items, 0)
+                .with(Clues.ofFailure(failing.sinceMillis, failing.sinceMillis + TrafficLimits.STEP_MILLIS)));
       }
     }
     return notices;
@@ -136,7 +133,7 @@ final class FailingApplications {
             .flatMap(each -> each.itemNames().stream());
     Stream<String> published =
         releases.stream()
-            .filter(each -> each.release().millis() > stepMillis - LEAD_MILLIS)
+            .filter(each -> each.release().millis() > stepMillis - Clues.LEAD_MILLIS)
             .filter(each -> each.release().millis() < endMillis || Uptakes.hadCanary(state, each))
             .map(RecentChanges.Change::item);
     return Stream.concat(canaries, published).distinct().toList();

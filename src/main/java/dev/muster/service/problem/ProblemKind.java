@@ -152,7 +152,16 @@ public enum ProblemKind {
   public Finding at(String namespace, String subject, Object detail) {
     List<String> affected =
         scope == Scope.APPLICATION || scope == Scope.SERVICE ? List.of(subject) : List.of();
-    return new Finding(this, harm, namespace, subject, detail.toString(), affected, List.of(), 0);
+    return new Finding(
+        this, severity, harm, namespace, subject, detail.toString(), affected, List.of(), 0, null);
+  }
+
+  /** Returns whether a service is down. Its callers can make such a problem critical. */
+  boolean isOutage() {
+    return switch (this) {
+      case NO_HEALTHY_INSTANCE, SERVICE_DRAINED, SERVICE_LOST, SERVICE_ENDED -> true;
+      default -> false;
+    };
   }
 
   /** Returns the public name of a kind, a severity, a scope or a harm. */

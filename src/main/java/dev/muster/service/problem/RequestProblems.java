@@ -62,7 +62,7 @@ final class RequestProblems {
    * @param parts the change's releases that the application reads
    * @param failingMillis when a scan last found the application failing
    */
-  private record Suspect(List<Change> parts, Symptom symptom, long failingMillis) {
+  private record Suspect(List<Change> parts, Symptom symptom, Clues clues, long failingMillis) {
     Release release() {
       return parts.get(0).release();
     }
@@ -102,11 +102,11 @@ final class RequestProblems {
       var running = histories(key, judged(state, key)).filter(traffic::isCurrent).toList();
       String failure = suspect.symptom.describe(key.application(), running);
       if (failure != null) {
-        entry.setValue(new Suspect(suspect.parts, suspect.symptom, clock.millis()));
+        entry.setValue(new Suspect(suspect.parts, suspect.symptom, suspect.clues, clock.millis()));
         String detail = "(revision " + suspect.release().revision() + "): " + failure;
         Finding problem =
             ProblemKind.REQUESTS_FAILING.at(key.namespace(), key.application(), detail);
-        found.add(problem.ofChange(suspect.parts.stream().map(Change::item).toList(), 0));
+        found.add(problem.ofChange(suspect.parts.stream().map(Change::item).toList(), 0).with(suspect.clues));
       }
     }
     found.addAll(others.find(state, uptakes, suspects.keySet()));
@@ -128,7 +128,7 @@ final class RequestProblems {
         symptom = LostTopics.find(histories, each.millis(), each.untilMillis());
       }
       if (symptom != null) {
-        suspects.put(key, new Suspect(each.parts(), symptom, clock.millis()));
+        suspects.put(key, suspect(key, each.parts(), symptom, each.millis()));
         return;
       }
     }
@@ -142,6 +142,17 @@ final class RequestProblems {
     }
   }
 
+  /** A change that is suspected already keeps the time at which its failures were noticed. */
+  private Suspect suspect(Traffic.Key key, List<Change> parts, Symptom symptom, long uptakeMillis) {
+    long revision = parts.get(0).release().revision();
+    Suspect known = suspects.get(key);
+    Clues clues =
+        known != null && known.clues.suspect() == revision
+            ? known.clues
+            : Clues.suspecting(revision, uptakeMillis, clock.millis());
+    return new Suspect(parts, symptom, clues, clock.millis());
+  }
+
   /**
    * Suspects an untried change if its first requests fail. Returns false if it is still untried.
    */
@@ -153,7 +164,7 @@ final class RequestProblems {
     if (regression != null
         && (regression.kind() != Regression.Kind.CLIENT_ERRORS
             || onset.before().all() >= SUCCESSES_MIN)) {
-      suspects.putIfAbsent(key, new Suspect(change.parts, onset, clock.millis()));
+      suspects.putIfAbsent(key, suspect(key, change.parts, onset, onset.millis()));
       return true;
     }
     long ageMillis = clock.ageMillis(onset.millis());
