@@ -33,7 +33,11 @@ export function columnsOf(name: ServiceName, selected: string): readonly Column<
     {
       name: "Health",
       width: "minmax(9.5rem, 1fr)",
-      cell: (instance) => <InstanceStatusLabel instance={instance} />,
+      cell: (instance) => (
+        <span className="services-health" data-reason={instance.maintenance ?? instance.reason}>
+          <InstanceStatusLabel instance={instance} />
+        </span>
+      ),
     },
     {
       name: "Address",

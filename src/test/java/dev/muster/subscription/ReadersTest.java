@@ -272,8 +272,19 @@ class ReadersTest {
             .map(each -> each.identity().protocol() + " " + each.services())
             .sorted()
             .toList());
+    assertEquals(List.of("Cart", "pay"), List.copyOf(called()));
+    assertTrue(called().contains("CART"));
     advance(1);
     assertEquals(List.of(), consumers().entries());
+    assertEquals(Set.of(), called());
+  }
+
+  @Test
+  void aSilentNodeMayHaveACallerOfAnyService() {
+    first.recordLookup(CONSUL, "/services/other/cart");
+    assertEquals(Set.of(), called());
+    var unused = peers.join("n3");
+    assertEquals(Set.of("*"), called());
   }
 
   @Test
@@ -283,11 +294,16 @@ class ReadersTest {
       first.recordLookup(new ClientIdentity(null, "a" + i, "", "rest"), "/services/other/cart");
     }
     assertEquals(2, consumers().untracked());
+    assertEquals(Set.of("*"), called());
     assertEquals(0, cluster.clients(new ClientFilter(null, false, 10)).join().untracked());
     var check = new ClusterSubscriptions.DrainCheck(Path.of("/services/other/cart"), 1, drain);
     var result = cluster.awaitConfirmations(check, 0, () -> false).join();
     assertEquals(0, result.untracked());
     assertEquals(0, result.unconfirmedTotal());
+  }
+
+  private Set<String> called() {
+    return cluster.calledServices(Path.of("/services/shop")).join();
   }
 
   private SubscriptionListing<ServiceConsumer> consumers() {

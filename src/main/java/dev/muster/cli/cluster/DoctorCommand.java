@@ -10,12 +10,14 @@ import dev.muster.cli.api.ExitCodes;
 import dev.muster.cli.output.Terminal;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.StringJoiner;
 import java.util.concurrent.Callable;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -28,6 +30,9 @@ public final class DoctorCommand implements Callable<Integer> {
   private static final Set<String> STEPS =
       Set.of(
           "voters", "authentication", "https", "member-tls", "master-key", "backups", "monitoring");
+
+  private static final String INCOMPLETE =
+      "Not checked completely, because you lack a permission or a member is down";
 
   private static final String HOW_TO_ROTATE =
       "To rotate, add a line 'NEW-ID:KEY' below the keys of each node, and run doctor again."
@@ -70,7 +75,7 @@ public final class DoctorCommand implements Callable<Integer> {
           keyText = describe(keys, check.path("status").asText().equals("ok"));
         }
       }
-      terminal.result(rows, Terminal.table(rows, "check", "status", "advice") + keyText);
+      terminal.result(rows, report(rows, list.path("problems")) + keyText);
     }
     int omitted = list.path("total").asInt() - list.path("problems").size();
     if (omitted > 0) {
@@ -91,16 +96,63 @@ public final class DoctorCommand implements Callable<Integer> {
         || !own.findValuesAsText("harm").stream().allMatch("none"::equals)) {
       status = severities.contains("critical") || isRequired(name) ? "fail" : "warn";
     }
+    String advice = !isComplete && own.isEmpty() ? INCOMPLETE + "." : advice(own.valueStream());
+    add(rows, name, status, advice).set("problems", own);
+  }
+
+  private static String advice(Stream<JsonNode> problems) {
     Map<String, String> byRemedy = new LinkedHashMap<>();
-    for (JsonNode at : own) {
-      byRemedy.merge(at.path("remedy").asText(), at.path("summary").asText() + " ", String::concat);
-    }
+    problems.forEach(at ->
+        byRemedy.merge(at.path("remedy").asText(), at.path("summary").asText() + " ", String::concat));
     StringJoiner advice = new StringJoiner(" ");
     byRemedy.forEach((remedy, summaries) -> advice.add(summaries + remedy));
-    if (!isComplete && own.isEmpty()) {
-      advice.add("Not checked completely: you lack a permission, or a member is down.");
+    return advice.toString();
+  }
+
+  private static boolean hurtsNow(JsonNode problem) {
+    return problem.path("harm").asText().equals("now");
+  }
+
+  /**
+   * Words the result for a person: what hurts now with its causes, then the checks, and one line
+   * for those that are incomplete and have found nothing.
+   */
+  private static String report(ArrayNode rows, JsonNode problems) {
+    StringJoiner text = new StringJoiner("\n\n");
+    problems
+        .valueStream()
+        .filter(DoctorCommand::hurtsNow)
+        .forEach(problem -> text.add(explain(problem)));
+    ArrayNode shown = rows.arrayNode();
+    List<String> incomplete = new ArrayList<>();
+    for (JsonNode row : rows) {
+      if (row.path("advice").asText().startsWith(INCOMPLETE)
+          && row.path("status").asText().equals("warn")) {
+        incomplete.add(row.path("check").asText());
+      } else if (row.path("problems").valueStream().anyMatch(DoctorCommand::hurtsNow)) {
+        String others = advice(row.path("problems").valueStream().filter(at -> !hurtsNow(at)));
+        shown.add(row.<ObjectNode>deepCopy().put("advice", ("See above. " + others).strip()));
+      } else {
+        shown.add(row);
+      }
     }
-    add(rows, name, status, advice.toString()).set("problems", own);
+    if (!shown.isEmpty()) {
+      text.add(Terminal.table(shown, "check", "status", "advice"));
+    }
+    if (!incomplete.isEmpty()) {
+      text.add(INCOMPLETE + ": " + String.join(", ", incomplete) + ".");
+    }
+    return text.toString();
+  }
+
+  private static String explain(JsonNode problem) {
+    StringJoiner lines = new StringJoiner("\n  ").add(problem.path("summary").asText());
+    for (JsonNode cause : problem.path("causes")) {
+      String by = cause.has("actor") ? ", by " + cause.path("actor").asText() : "";
+      String undo = cause.has("undo") ? ". Undo: " + cause.path("undo").asText() : "";
+      lines.add("- " + cause.path("at").asText() + " " + cause.path("summary").asText() + by + undo);
+    }
+    return lines.add(problem.path("remedy").asText()).toString();
   }
 
   /** Returns a row for each master key on each node. */

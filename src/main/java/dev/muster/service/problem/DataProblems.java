@@ -5,6 +5,7 @@ import dev.muster.config.change.NamespaceQuota;
 import dev.muster.config.change.PlanReaders;
 import dev.muster.config.change.source.Overtaking;
 import dev.muster.config.delivery.DeliveryQuota;
+import dev.muster.config.history.Releases;
 import dev.muster.config.history.UnfinishedChange;
 import dev.muster.config.item.Configs;
 import dev.muster.config.review.ChangeRequest;
@@ -81,7 +82,9 @@ final class DataProblems {
       var first = rejection.failures().get(0);
       String detail = first.client() + ": " + first.detail();
       Finding problem = ProblemKind.CONFIG_REJECTED.at(rejection.namespace(), "", detail);
-      found.add(problem.ofChange(List.of(rejection.item()), 0).affecting(rejection.applications()));
+      var release = Releases.latest(state, rejection.namespace(), rejection.item());
+      found.add(problem.ofChange(List.of(rejection.item()), 0).affecting(rejection.applications())
+      .with(release == null ? null : Clues.proving(release.revision(), release.millis())));
     }
     return found;
   }
@@ -114,7 +117,9 @@ final class DataProblems {
         var readers = PlanReaders.names(PlanReaders.of(state, name, standing));
         Finding problem =
             ProblemKind.BAKE_FAILED.at(name, "", "It is revision " + bake.revision() + ".");
-        found.add(problem.ofChange(standing, 0).affecting(readers));
+        long failedMillis = Objects.requireNonNull(bake.node()).stat().modifiedMillis();
+        var clues = Clues.suspecting(bake.revision(), bake.publishedMillis(), failedMillis);
+        found.add(problem.ofChange(standing, 0).affecting(readers).with(clues));
       }
     }
   }

@@ -118,7 +118,12 @@ final class ServiceProblems {
       return since(outage.sinceMillis()) + ": " + HistoryWording.reason(cause) + by + "." + kept;
     }
     Long lostMillis = health.lostMillis();
-    return (lostMillis != null ? since(lostMillis) : "It is down" + reason()) + "." + kept;
+    if (lostMillis != null) {
+      return since(lostMillis) + ".";
+    }
+    return counts.unhealthy() > 0
+        ? "It is down" + reason() + "." + kept
+        : "All are drained, in maintenance, offline or have weight 0.";
   }
 
   private static String since(long millis) {

@@ -93,6 +93,8 @@ class ServicesCommandTest extends CliFixture {
     assertContains("is down: 0 of 1 expected", ok("services", "cart", "--history").out());
     assertContains("cart 0 0 0 - - 1 down", listServices());
     assertEquals(List.of("none"), problems("harm"));
+    given().get(api("/services/cart/instances?health=passing&form=compact")).then().statusCode(200);
+    assertEquals(List.of("critical"), problems("severity"));
     given()
         .header("Muster-Client", "till")
         .header("If-None-Match", "\"1\"")

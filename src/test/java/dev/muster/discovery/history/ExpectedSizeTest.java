@@ -11,6 +11,7 @@ import dev.muster.discovery.instance.Health;
 import dev.muster.discovery.instance.InstanceStatus;
 import dev.muster.discovery.registration.DeclaredStatus;
 import dev.muster.store.core.Change;
+import dev.muster.service.problem.ProblemScans;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -199,7 +200,8 @@ class ExpectedSizeTest extends HistoryFixture {
     start(1, 3);
     crash(1, 3);
     advance(REMOVAL_MILLIS + DEGRADED_AFTER_MILLIS);
-    assertEquals(List.of(DEGRADED, "SERVICE_ENDED cart"), problems());
+    assertEquals(List.of("SERVICE_ENDED cart"), problems());
+    assertEquals(problems(), new ProblemScans(store).next(), "it alerts, as a degraded one does");
 
     Outages.dismiss(store, CART, "ann").join();
     advance(2_000);

@@ -184,7 +184,7 @@ class ServiceHealthTest extends HistoryFixture {
     advance(2 * DEGRADED_AFTER_MILLIS);
     report(7, 9, Health.CRITICAL, "");
     advance(DEGRADED_AFTER_MILLIS - 1_000);
-    assertEquals(List.of("INSTANCES_UNHEALTHY cart", "SERVICE_IMPAIRED cart"), problems());
+    assertEquals(List.of("SERVICE_IMPAIRED cart"), problems());
     assertEquals(List.of(), new ProblemScans(store).next());
   }
 

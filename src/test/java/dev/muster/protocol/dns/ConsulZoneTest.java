@@ -8,6 +8,14 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.muster.discovery.instance.AgentOptions;
 import dev.muster.discovery.instance.Health;
+import dev.muster.discovery.history.ServiceRecord;
+import dev.muster.store.core.Bytes;
+import dev.muster.store.core.Change;
+import dev.muster.store.core.NodeLifetime;
+import dev.muster.store.core.Path;
+import dev.muster.store.namespace.NamespaceNodes;
+import dev.muster.store.replicated.peer.MemoryPeers;
+import dev.muster.subscription.ClusterSubscriptions;
 import java.io.IOException;
 import java.util.Map;
 import java.util.Random;
@@ -167,6 +175,26 @@ class ConsulZoneTest {
     var response = new Message(responder.respond(read, fixture.catalog.snapshot()).bytes().array());
     assertEquals(records, Set.copyOf(response.getSection(Section.ANSWER)).size());
     assertEquals(truncated, response.getHeader().getFlag(Flags.TC));
+  }
+
+  @Test
+  void aQuestionForACrashedServiceShowsThatItHasCallers() throws IOException {
+    Path records = ServiceRecord.ALL.child(DnsFixture.NAMESPACE);
+    var lost = Change.attributes(Map.of("lost", "1"));
+    fixture.write(
+        List.of(
+            new Change.Ensure(ServiceRecord.ALL, NodeLifetime.persistent()),
+            new Change.Ensure(records, NodeLifetime.persistent()),
+            new Change.Put(records.child("Mailer"), Bytes.EMPTY, lost),
+            new Change.Put(records.child("ledger"), Bytes.EMPTY, lost),
+            new Change.Put(records.child("retired"), Bytes.EMPTY, Change.attributes(Map.of()))));
+    for (String name : List.of("mailer.shop.muster", "ledger.service.consul", "retired.shop.muster", "typo.service.consul")) {
+      assertTrue(resolve(name, "A").startsWith("NXDOMAIN"), name);
+    }
+    var cluster = new ClusterSubscriptions(fixture.store, new MemoryPeers("n1"), fixture.readers, () -> 0);
+    assertEquals(
+        List.of("ledger", "Mailer"),
+        List.copyOf(cluster.calledServices(NamespaceNodes.services(DnsFixture.NAMESPACE)).join()));
   }
 
   @Test

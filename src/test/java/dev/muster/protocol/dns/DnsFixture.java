@@ -41,12 +41,13 @@ final class DnsFixture implements AutoCloseable {
   static final String NAMESPACE = "shop";
 
   final LocalStore store = new LocalStore();
+  final SubscriptionRegistry readers = new SubscriptionRegistry(store, "n1", (state, item) -> 0, () -> 0);
   // Only waiting polls need Vert.x.
   final PublicCatalog catalog =
       new PublicCatalog(
           store,
           new BlockingQueries(store, new WaitingCalls(), null),
-          new SubscriptionRegistry(store, "n1", (state, item) -> 0, () -> 0));
+          readers);
   private final MemoryHeartbeats heartbeats = new MemoryHeartbeats();
   private final InstanceRegistry registry =
       new InstanceRegistry(
@@ -70,7 +71,7 @@ final class DnsFixture implements AutoCloseable {
             new Change.Ensure(NamespaceNodes.services(name), NodeLifetime.persistent())));
   }
 
-  private void write(List<Change> changes) {
+  void write(List<Change> changes) {
     Reply reply = get(store.submit(new Command.Transact(List.of(), changes)));
     if (!(reply instanceof Reply.Done)) {
       throw new AssertionError(reply);

@@ -61,7 +61,7 @@ public final class ProblemScans {
   /** Returns the kind and the subject of each critical problem and warning. */
   public static List<String> alerting(List<Finding> found) {
     return found.stream()
-        .filter(at -> at.kind().severity.compareTo(ProblemKind.Severity.WARNING) <= 0)
+        .filter(at -> at.severity().compareTo(ProblemKind.Severity.WARNING) <= 0)
         .map(at ->
             (at.kind()
                     + " "

@@ -65,9 +65,9 @@ class ChangeProblemsTest {
     carts.forEach(pod -> fleet.setUnready(pod, true));
     fleet.run(5 * MINUTE);
     assertEquals(
-        List.of("NO_HEALTHY_INSTANCE cart", "SERVICE_DEGRADED cart", "BAKE_FAILED cart.yml"),
+        List.of("NO_HEALTHY_INSTANCE cart", "BAKE_FAILED cart.yml"),
         scans.next());
     fleet.author.publish("cart.yml", Effect.GOOD);
-    assertEquals(List.of("NO_HEALTHY_INSTANCE cart", "SERVICE_DEGRADED cart"), scans.next());
+    assertEquals(List.of("NO_HEALTHY_INSTANCE cart"), scans.next());
   }
 }
