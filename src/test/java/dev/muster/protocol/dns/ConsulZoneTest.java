@@ -17,6 +17,7 @@ import dev.muster.store.namespace.NamespaceNodes;
 import dev.muster.store.replicated.peer.MemoryPeers;
 import dev.muster.subscription.ClusterSubscriptions;
 import java.io.IOException;
+import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.Set;
