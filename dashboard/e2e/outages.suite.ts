@@ -35,7 +35,7 @@ test("most of a service fails, and the last instance of another one crashes", as
 
   await browser.go("/");
   const now = page.getByRole("list", { name: "Needs attention now" });
-  await now.getByText("shop/mailer has been down since").waitFor();
+  await now.getByText("shop/mailer has no instance left. It has been down since").waitFor();
   // A service is degraded after 20 seconds.
   await now.getByText("Only 1 of 12 expected instances").waitFor({ timeout: 45_000 });
   await browser.checkAccessibility("overview-outages");

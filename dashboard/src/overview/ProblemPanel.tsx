@@ -10,7 +10,8 @@ import { ConfigStatus } from "../ui/ConfigStatus";
 import { formatCount, formatNumber } from "../ui/numbers";
 import { useDefaultNamespace } from "../ui/useDefaultNamespace";
 import { ServerText } from "../ui/ServerText";
-import { APPLICATION_KINDS, causeOf, groupOf, linkOf, type Group, type Problem } from "./problems";
+import { Causes } from "./Causes";
+import { APPLICATION_KINDS, causeOf, groupOf, linkOf, timelineOf, type Group, type Problem } from "./problems";
 
 const NAMES_MAX = 3;
 const ICONS = { danger: DangerIcon, warning: WarningIcon, info: InfoIcon, success: CheckIcon };
@@ -144,6 +145,7 @@ function Row({ problem }: { problem: Problem }) {
         <p>
           <ServerText text={summary} />
         </p>
+        {problem.causes && <Causes causes={problem.causes} timeline={hasPages ? timelineOf(problem) : undefined} />}
         <span>
           <ServerText text={remedy} />
         </span>

@@ -45,6 +45,13 @@ export function causeOf({ kind, scope, namespace = "" }: Problem, application: s
   return HISTORY_KINDS.includes(kind) ? `${service}?tab=history` : service;
 }
 
+/** Returns the timeline that has a problem's causes, and a button to undo each. */
+export function timelineOf({ scope, namespace = "", subject }: Problem): string {
+  return scope === "application"
+    ? applicationAddress(namespace, subject, "timeline")
+    : `/ns/${encodeURIComponent(namespace)}/timeline`;
+}
+
 /**
  * Returns the page with a problem's remedy, if there is one that the user can open.
  *

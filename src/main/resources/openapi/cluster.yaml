@@ -195,7 +195,7 @@ ProblemCheck:
 ListedProblem:
   kind: What is wrong, such as `application-denied`. See docs/reference/problems.md
   check: The check that has found it
-  severity: "`critical`, `warning`, `advice` about the setup, or a `notice` that raises no alert"
+  severity: "`critical`, `warning`, `advice` about the setup, or a `notice` that raises no alert. The outage of a service that has callers is critical"
   harm: "`now` if the problem is critical or hurts users already, `soon` for any other warning and for an impaired service, and otherwise `none`. It orders the list, before the severity"
   scope: "What the subject is: `cluster`, `member`, `token`, `zone`, `host`, `namespace`, `application`, `item`, `request`, `service`, `source`, `bridge` or `webhook`"
   namespace: The subject's namespace; absent if it has none
@@ -204,3 +204,10 @@ ListedProblem:
   applications: The affected applications that the caller may see
   summary: The problem as plain text
   remedy: What an operator can do
+  causes: The first entries of the timeline that could explain the problem and that the caller may read, the likeliest first. Absent if there are none, and after the first 20 problems that have a timeline
+
+ProblemCause:
+  at: When it happened
+  actor: Who did it; absent if nobody did, or if that is not known
+  summary: What happened, as plain text
+  undo: The command that undoes it; absent if none does

@@ -21,6 +21,11 @@ public final class HistoryWording {
               entry.edit() != null && entry.edit().changesWeights() ? "Weights changed" : "Settings changed";
           default -> entry.type();
         };
+    return what + (entry.cause().isEmpty() ? "" : ": ") + reason(entry);
+  }
+
+  /** Returns why it happened, such as "in maintenance (new disk)". */
+  public static String reason(HistoryEntry entry) {
     String why =
         switch (entry.cause()) {
           case "maintenance" -> "in maintenance";
@@ -37,8 +42,6 @@ public final class HistoryWording {
           case "replaced" -> "another process took over its ID";
           default -> entry.cause();
         };
-    return what
-        + (why.isEmpty() ? "" : ": " + why)
-        + (entry.detail().isEmpty() ? "" : " (" + entry.detail() + ")");
+    return why + (entry.detail().isEmpty() ? "" : " (" + entry.detail() + ")");
   }
 }

@@ -35,7 +35,7 @@ record Clues(long suspect, long fromMillis, long untilMillis) {
     return fromMillis == untilMillis;
   }
 
-  boolean overlaps(long firstMillis, long lastMillis) {
-    return lastMillis >= fromMillis && firstMillis <= untilMillis;
+  boolean includes(long millis) {
+    return fromMillis <= millis && millis <= untilMillis;
   }
 }

@@ -3,6 +3,11 @@ package dev.muster.service.problem;
 import static dev.muster.concurrent.Blocking.await;
 import static dev.muster.concurrent.Blocking.computeOnWorker;
 
+import static java.util.Objects.requireNonNull;
+import dev.muster.store.namespace.NamespaceNodes;
+import dev.muster.subscription.ServiceConsumer;
+import dev.muster.subscription.SubscriptionListing;
+import java.util.HashMap;
 import dev.muster.access.permission.Address;
 import dev.muster.access.permission.Verb;
 import dev.muster.concurrent.Scheduler;
@@ -35,6 +40,9 @@ public class ProblemService {
   /** How long the findings of an unchanged state are used again. Some depend on the time. */
   private static final long REUSE_MILLIS = 2_000;
 
+  /** The problems of one list whose causes are searched. Each search reads a timeline. */
+  private static final int EXPLAINED_MAX = 20;
+
   private final ReplicatedStore store;
   private final BlockingQueries queries;
   private final ClusterNodes nodes;
@@ -44,7 +52,8 @@ public class ProblemService {
   private final AccessProblems access;
   private final LoadProblems loads;
   private final DisplacedProcesses displaced;
-  private final EndedServices ended;
+  private final ClusterSubscriptions subscriptions;
+  private final OutageCallers callers;
 
   /** Scans one state at a time, however many callers ask. Only it uses {@link #latest}. */
   private final Scheduler scanner = new Scheduler("muster-problems");
@@ -73,7 +82,8 @@ public class ProblemService {
     this.configs = configs;
     this.addOns = addOns;
     this.displaced = displaced;
-    this.ended = new EndedServices(subscriptions::consumers);
+    this.subscriptions = subscriptions;
+    this.callers = new OutageCallers(subscriptions::calledServices);
     this.requests = new RequestProblems(traffic, store.clock());
     this.access = new AccessProblems(configs);
     this.loads = new LoadProblems(secrets);
@@ -90,17 +100,45 @@ public class ProblemService {
         .runBlocking(() -> {
           State state = await(queries.state(call, options));
           Findings found = await(find(call.isAllowed(Verb.READ, ClusterService.CLUSTER)));
-          List<Finding> rated = ended.rate(found.all);
-          ProblemList list =
-              computeOnWorker(() -> new ProblemView(call, state).list(rated, found.coversMembers));
+          var view = new ProblemView(call, state);
+          List<Finding> visible = computeOnWorker(() -> view.select(found.all));
+          var causes = findCauses(visible);
+          ProblemList list = computeOnWorker(() -> view.list(visible, found.coversMembers, causes));
           return Versioned.at(state.revision(), list).largeIf(true);
         });
+  }
+
+  /** Searches the timelines for the causes of the first harmful problems. Blocks. */
+  private Map<Finding, List<Causes.Cause>> findCauses(List<Finding> worstFirst) {
+    List<Finding> explained =
+        worstFirst.stream()
+            .filter(each -> each.clues() != null && each.harm() != ProblemKind.Harm.NONE)
+            .limit(EXPLAINED_MAX)
+            .toList();
+    Map<String, CompletableFuture<SubscriptionListing<ServiceConsumer>>> consumers = new HashMap<>();
+    for (Finding each : explained) {
+      if (!requireNonNull(each.clues()).isProof()) {
+        consumers.computeIfAbsent(
+            each.namespace(), name -> subscriptions.consumers(NamespaceNodes.services(name)));
+      }
+    }
+    await(CompletableFuture.allOf(consumers.values().toArray(CompletableFuture[]::new)));
+    Map<Finding, List<Causes.Cause>> causes = new HashMap<>();
+    State state = store.local();
+    for (Finding each : explained) {
+      var listing = consumers.get(each.namespace());
+      causes.put(
+          each, computeOnWorker(() -> Causes.find(state, each, () -> requireNonNull(listing).join())));
+    }
+    return causes;
   }
 
   /** Finds the problems, without regard to any caller's rights. */
   public CompletableFuture<Findings> find(boolean withMembers) {
     long revision = store.local().revision();
-    var stored = CompletableFuture.supplyAsync(() -> scan(revision), scanner);
+    var stored =
+        CompletableFuture.supplyAsync(() -> scan(revision), scanner)
+            .thenCompose(found -> callers.rate(store.local(), found));
     if (!withMembers) {
       return stored.thenApply(found -> {
         List<Finding> all = MemberProblems.findForEveryone(store.status());

@@ -11,7 +11,13 @@ import dev.muster.service.cluster.ClusterService;
 import dev.muster.service.config.VisibleApplications;
 import dev.muster.service.problem.ProblemKind.Scope;
 import dev.muster.store.core.State;
+import dev.muster.service.problem.Causes.Cause;
+import dev.muster.service.timeline.EntryKind;
+import dev.muster.service.timeline.TimelineEntry;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -28,10 +34,20 @@ public record ProblemView(Call call, State state) {
   private static final int LISTED_PER_KIND_MAX = 100;
 
   private static final int NAMED_ITEMS_MAX = 5;
+  private static final int CAUSES_MAX = 4;
   private static final int DETAIL_CHARS_MAX = 1_000;
   private static final Pattern PLACEHOLDER = Pattern.compile("\\{(\\w+)}");
   private static final ResourceBundle MESSAGES =
       ResourceBundle.getBundle("dev.muster.service.problem.messages");
+
+  /** Outages go by their start, whatever their kind, because one often causes the next. */
+  private static final Comparator<Finding> WORST_FIRST =
+      Comparator.comparing(Finding::harm)
+          .thenComparing(Finding::severity)
+          .thenComparing(at -> at.kind().isOutage() ? ProblemKind.NO_HEALTHY_INSTANCE : at.kind())
+          .thenComparingLong(at ->
+              at.kind().isOutage() && at.clues() != null ? at.clues().untilMillis() : Long.MAX_VALUE)
+          .thenComparing(Finding::kind);
 
   public record ProblemList(List<ListedProblem> problems, int total, List<ProblemCheck> checks) {}
 
@@ -49,28 +65,35 @@ public record ProblemView(Call call, State state) {
       @Nullable Long request,
       List<String> applications,
       String summary,
-      String remedy) {}
+      String remedy,
+      @Nullable List<ProblemCause> causes) {}
 
-  ProblemList list(List<Finding> all, boolean coversMembers) {
+  /** An entry of a timeline that could explain a problem. */
+  public record ProblemCause(
+      String at, @Nullable String actor, String summary, @Nullable String undo) {}
+
+  /** Returns the problems that the caller may see, the worst first. */
+  List<Finding> select(List<Finding> all) {
+    return all.stream().filter(this::isVisible).sorted(WORST_FIRST).toList();
+  }
+
+  /**
+   * Describes the selected problems.
+   *
+   * @param causes has no entry for a problem whose causes have not been searched
+   */
+  ProblemList list(List<Finding> visible, boolean coversMembers, Map<Finding, List<Cause>> causes) {
     Map<String, Boolean> checks = new LinkedHashMap<>();
     for (ProblemKind kind : ProblemKind.values()) {
       boolean isComplete =
           seesAll(kind.scope, "*") && (coversMembers || kind.scope != Scope.MEMBER);
       checks.merge(kind.check, isComplete, Boolean::logicalAnd);
     }
-    List<Finding> visible =
-        all.stream()
-            .filter(this::isVisible)
-            .sorted(
-                Comparator.comparing(Finding::harm)
-                    .thenComparing(at -> at.kind().severity)
-                    .thenComparing(Finding::kind))
-            .toList();
     List<ListedProblem> listed = new ArrayList<>();
     Map<ProblemKind, Integer> counts = new LinkedHashMap<>();
     for (Finding each : visible) {
       if (counts.merge(each.kind(), 1, Integer::sum) <= LISTED_PER_KIND_MAX) {
-        listed.add(describe(each));
+        listed.add(describe(each, causes.get(each)));
       }
     }
     var results =
@@ -114,7 +137,11 @@ public record ProblemView(Call call, State state) {
   }
 
   private Stream<String> items(Finding at) {
-    return at.items().stream().filter(item -> reads(Addresses.item(at.namespace(), item)));
+    return readable(at.namespace(), at.items());
+  }
+
+  private Stream<String> readable(String namespace, Collection<String> items) {
+    return items.stream().filter(item -> reads(Addresses.item(namespace, item)));
   }
 
   private Stream<String> applications(Finding at) {
@@ -126,7 +153,7 @@ public record ProblemView(Call call, State state) {
     return new VisibleApplications(call, state, at.namespace());
   }
 
-  private ListedProblem describe(Finding at) {
+  private ListedProblem describe(Finding at, @Nullable List<Cause> causes) {
     String kind = ProblemKind.text(at.kind());
     String subject =
         at.kind().scope == Scope.ITEM ? items(at).findFirst().orElse("") : at.subject();
@@ -149,11 +176,18 @@ public record ProblemView(Call call, State state) {
             "detail",
             detail,
             "items",
-            nameItems(at));
+            nameItems(at.namespace(), at.items()));
+    List<ProblemCause> shown =
+        Stream.ofNullable(causes)
+            .flatMap(List::stream)
+            .filter(cause -> isVisible(at.namespace(), cause.entry()))
+            .limit(CAUSES_MAX)
+            .map(cause -> describe(at.namespace(), cause))
+            .toList();
     return new ListedProblem(
         kind,
         at.kind().check,
-        ProblemKind.text(at.kind().severity),
+        ProblemKind.text(at.severity()),
         ProblemKind.text(at.harm()),
         ProblemKind.text(at.kind().scope),
         at.namespace().isEmpty() ? null : at.namespace(),
@@ -161,13 +195,54 @@ public record ProblemView(Call call, State state) {
         at.request() != 0 && items(at).count() == at.items().size() ? at.request() : null,
         applications(at).toList(),
         message(kind, fields),
-        message(kind + ".remedy", fields));
+        message(isUnproven(at, causes) ? "unproven.remedy" : kind + ".remedy", fields),
+        shown.isEmpty() ? null : shown);
   }
 
-  private String nameItems(Finding at) {
-    List<String> named = items(at).limit(NAMED_ITEMS_MAX).toList();
+  /**
+   * Returns whether a problem suspects a change, and must not advise its rollback. An entry that
+   * the caller may not see counts too, and so does a search that has not been made.
+   */
+  private static boolean isUnproven(Finding at, @Nullable List<Cause> causes) {
+    Clues clues = at.clues();
+    return clues != null
+        && clues.suspect() != 0
+        && !clues.isProof()
+        && (causes == null || !Causes.isConclusive(causes));
+  }
+
+  private boolean isVisible(String namespace, TimelineEntry entry) {
+    if (entry.change() != null) {
+      return readable(namespace, entry.change().record().items()).findAny().isPresent();
+    }
+    // The rest are the starts of the processes of the problem's own application.
+    return entry.service() == null || reads(Addresses.service(namespace, entry.service()));
+  }
+
+  private ProblemCause describe(String namespace, Cause cause) {
+    TimelineEntry entry = cause.entry();
+    String summary = entry.summary();
+    if (entry.change() != null) {
+      summary = "A change to " + nameItems(namespace, entry.change().record().items());
+    } else if (entry.service() != null) {
+      boolean isEdit = entry.kind() == EntryKind.WEIGHTS || entry.kind() == EntryKind.SETTINGS;
+      summary =
+          entry.service()
+              + (cause.role() == Causes.Role.OUTAGE ? " is down. " : ": ")
+              + summary
+              + (isEdit && entry.after() != null ? " (" + entry.after() + ")" : "");
+    }
+    return new ProblemCause(
+        Instant.ofEpochMilli(cause.millis()).truncatedTo(ChronoUnit.SECONDS).toString(),
+        entry.actor().isEmpty() ? null : entry.actor(),
+        DisplayText.oneLine(summary, DETAIL_CHARS_MAX),
+        entry.undoCommand(namespace));
+  }
+
+  private String nameItems(String namespace, Collection<String> items) {
+    List<String> named = readable(namespace, items).limit(NAMED_ITEMS_MAX).toList();
     String first = named.isEmpty() ? "a file that you may not read" : String.join(", ", named);
-    return at.items().size() > Math.max(1, named.size()) ? first + " and other files" : first;
+    return items.size() > Math.max(1, named.size()) ? first + " and other files" : first;
   }
 
   private static String message(String key, Map<String, String> fields) {

@@ -12,6 +12,10 @@ import java.util.Map;
 public final class ProblemTexts {
   private ProblemTexts() {}
 
+  static ProblemView.ProblemList list(List<Finding> all, boolean coversMembers) {
+    return view().list(view().select(all), coversMembers, Map.of());
+  }
+
   static ProblemView view() {
     var caller = new Caller(Identity.ANYONE, "", "", null, Map.of());
     return new ProblemView(new Call(new Policy(null, null, null, null), caller), State.EMPTY);
@@ -19,7 +23,7 @@ public final class ProblemTexts {
 
   /** Returns a problem's summary and remedy. */
   public static String of(Finding finding) {
-    var problem = view().list(List.of(finding), true).problems().get(0);
+    var problem = list(List.of(finding), true).problems().get(0);
     return problem.summary() + " " + problem.remedy();
   }
 }

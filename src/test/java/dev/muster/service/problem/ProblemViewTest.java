@@ -13,15 +13,13 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class ProblemViewTest {
-  private final ProblemView view = ProblemTexts.view();
-
   @Test
   void aFloodOfOneKindHidesNoOtherAndTextStaysText() {
     var all =
         new ArrayList<>(
             Collections.nCopies(2_000, ProblemKind.NO_HEALTHY_INSTANCE.at("n", "a", "")));
     all.add(ProblemKind.SOURCE_FAILING.at("n", "n", "$1 {namespace}"));
-    var list = view.list(all, true);
+    var list = ProblemTexts.list(all, true);
     assertEquals(2_001, list.total());
     assertTrue(list.problems().get(100).summary().endsWith("$1 {namespace}"));
   }
@@ -50,14 +48,14 @@ class ProblemViewTest {
             "service-ended now notice",
             "token-expiring soon warning",
             "restart-needed none notice"),
-        view.list(all, true).problems().stream()
+        ProblemTexts.list(all, true).problems().stream()
             .map(at -> String.join(" ", at.kind(), at.harm(), at.severity()))
             .toList());
   }
 
   @Test
   void aSilentMemberLeavesItsChecksIncomplete() {
-    var checks = view.list(List.of(), false).checks();
+    var checks = ProblemTexts.list(List.of(), false).checks();
     assertTrue(checks.contains(new ProblemView.ProblemCheck("disk", false)));
     assertTrue(checks.contains(new ProblemView.ProblemCheck("sources", true)));
   }
@@ -71,7 +69,7 @@ class ProblemViewTest {
             .toList();
     StringBuilder tables = new StringBuilder();
     String heading = "";
-    for (var problem : view.list(all, true).problems()) {
+    for (var problem : ProblemTexts.list(all, true).problems()) {
       String next = "Harm `%s`, severity `%s`".formatted(problem.harm(), problem.severity());
       if (!next.equals(heading)) {
         heading = next;
