@@ -8,6 +8,7 @@ import dev.muster.discovery.catalog.ServiceSettings.WeightRule;
 import dev.muster.discovery.catalog.ServiceSettingsStore;
 import dev.muster.discovery.catalog.TrafficCounts;
 import dev.muster.discovery.health.InstanceStatusWriter;
+import dev.muster.discovery.instance.Actor;
 import dev.muster.discovery.instance.InstanceKey;
 import dev.muster.discovery.registration.HostMaintenance;
 import dev.muster.format.selector.Selector;
@@ -172,8 +173,7 @@ class AdviceSimulationTest {
 
   private void weigh(String service, int weight) {
     var rules = List.of(new WeightRule(Selector.all(), weight));
-    new ServiceSettingsStore(fleet.store)
-        .by("bob")
+    new ServiceSettingsStore(Actor.attributing(fleet.store, "bob"))
         .update(Fleet.NS, service, null, old -> old.withWeights(rules))
         .join();
   }
