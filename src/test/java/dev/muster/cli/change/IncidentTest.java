@@ -1,12 +1,13 @@
 package dev.muster.cli.change;
 
+import io.restassured.RestAssured;
+import io.restassured.specification.RequestSpecification;
 import java.io.IOException;
 import java.time.Instant;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
-import dev.muster.supervision.run.Run;
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -57,6 +58,10 @@ class IncidentTest extends CliFixture {
     Run run = exits(exit, line.split(" ", -1));
     environment.put("MUSTER_TOKEN", admin);
     return run;
+  }
+
+  private static RequestSpecification as(String token) {
+    return RestAssured.given().header("Authorization", "Bearer " + token).contentType("application/json");
   }
 
   private String token(String name, String verbs, String on) {
