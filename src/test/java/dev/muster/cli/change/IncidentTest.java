@@ -106,6 +106,17 @@ class IncidentTest extends CliFixture {
     return runAs(token, 0, "changes --app orders --json").json();
   }
 
+  /** Waits until doctor's first line names payments and the cause, and returns its report. */
+  private String doctor(String cause) {
+    Await.that("doctor names the cause first")
+        .untilAsserted(() -> {
+          String first = runAs(onCall, 1, "doctor").out().lines().findFirst().orElse("");
+          assertContains(namespace + "/payments", first);
+          assertContains(cause, first);
+        });
+    return runAs(onCall, 1, "doctor").out();
+  }
+
   private static String undoOf(JsonNode entry) {
     return entry.path("undo").asText().substring("muster ".length());
   }
@@ -137,7 +148,10 @@ class IncidentTest extends CliFixture {
     String line = runAs(onCall, 0, "changes --app orders").out().lines().toList().get(1);
     assertContains("payments", line);
     assertContains("[weights: default -> weights: 0 for all]", line);
-    // DOCTOR weights
+    String report = doctor("weight 0, by bob-" + namespace);
+    assertContains("Undo: " + cause.path("undo").asText(), report);
+    assertEquals(1, report.lines().filter(each -> each.startsWith("Not checked")).count(), report);
+    assertTrue(report.lines().count() < 15, report);
 
     String team = token("team", "read", "/*/orders*");
     assertEquals(List.of("orders"), timeline(team).findValuesAsText("service"));
@@ -167,7 +181,7 @@ class IncidentTest extends CliFixture {
     JsonNode cause = first("outage");
     assertEquals("payments", cause.path("service").asText());
     assertFalse(cause.has("actor") || cause.has("undo"), cause::toString);
-    // DOCTOR crash
+    doctor("It has been down since");
   }
 
   @Test
@@ -177,7 +191,7 @@ class IncidentTest extends CliFixture {
     JsonNode cause = first("maintenance");
     assertContains("new disk", cause.path("summary").asText());
     assertContains("admin", cause.path("actor").asText());
-    // DOCTOR maintenance
+    assertContains("Undo: " + cause.path("undo").asText(), doctor("in maintenance (new disk), by"));
 
     assertContains("admin", runAs(onCall, 1, undoOf(cause)).err());
     runAs(admin, 0, undoOf(cause));
