@@ -3225,6 +3225,37 @@ components:
             \ participants must send the same value"
       required:
       - members
+    EntryKind:
+      type: string
+      enum:
+      - change
+      - deployment
+      - outage
+      - weights
+      - drain
+      - maintenance
+      - settings
+      - recovery
+      - rules
+    EntryUndone:
+      type: object
+      properties:
+        undone:
+          type: integer
+          format: int64
+          description: The revision of the entry that was undone
+        revision:
+          type: integer
+          format: int64
+        warnings:
+          type: array
+          items:
+            type: string
+          description: Says so if no instance of the service is serving afterwards;
+            otherwise absent
+      required:
+      - undone
+      - revision
     Excerpt:
       type: object
       properties:
@@ -5095,7 +5126,7 @@ components:
         severity:
           type: string
           description: "`critical`, `warning`, `advice` about the setup, or a `notice`\
-            \ that raises no alert"
+            \ that raises no alert. The outage of a service that has callers is critical"
         harm:
           type: string
           description: "`now` if the problem is critical or hurts users already, `soon`\
@@ -5128,6 +5159,13 @@ components:
         remedy:
           type: string
           description: What an operator can do
+        causes:
+          type: array
+          items:
+            $ref: "#/components/schemas/ProblemCause"
+          description: "The first entries of the timeline that could explain the problem\
+            \ and that the caller may read, the likeliest first. Absent if there are\
+            \ none, and after the first 20 problems that have a timeline"
       required:
       - kind
       - check
@@ -6776,6 +6814,24 @@ components:
           type: boolean
           description: Previews this value of the namespace setting; the current value
             if omitted
+    ProblemCause:
+      type: object
+      properties:
+        at:
+          type: string
+          description: When it happened
+        actor:
+          type: string
+          description: "Who did it; absent if nobody did, or if that is not known"
+        summary:
+          type: string
+          description: "What happened, as plain text"
+        undo:
+          type: string
+          description: The command that undoes it; absent if none does
+      required:
+      - at
+      - summary
     ProblemCheck:
       type: object
       properties:
@@ -9107,7 +9163,7 @@ components:
         type:
           type: string
           description: "`arrived`, `left`, `serving` or `removed` for instances, and\
-            \ `degraded`, `restored` or `dismissed` for the service"
+            \ `degraded`, `restored`, `dismissed` or `settings` for the service"
         cause:
           type: string
           description: "Why the instances do not serve, or were removed; absent if\
@@ -10466,6 +10522,10 @@ components:
         rollback:
           type: boolean
           description: Whether it returns to earlier releases
+        forced:
+          type: boolean
+          description: True if it is a rollback that an administrator has published
+            despite approvals and freezes
         outcome:
           type: string
           description: "One of `rolling-out`, `paused`, `halted`, `aborted`, `replaced`,\
@@ -10533,6 +10593,76 @@ components:
       - applications
       - items
       - itemCount
+    TimelineEvent:
+      type: object
+      properties:
+        kind:
+          $ref: "#/components/schemas/EntryKind"
+          description: "What it is about. `recovery` is the return of instances to\
+            \ traffic, and `rules` a change of approvals, freezes or the required\
+            \ canary"
+        revision:
+          type: integer
+          format: int64
+          description: The revision of its last event; absent if that was not recorded
+        at:
+          type: string
+          description: When its last event happened. Equal events within ten seconds
+            are one entry
+        actor:
+          type: string
+          description: "Who has caused it; absent if nobody has, or if that is not\
+            \ known"
+        service:
+          type: string
+          description: The service from whose history it comes
+        summary:
+          type: string
+          description: "What has happened, or the first items of a change"
+        before:
+          type: string
+          description: The state that it has replaced; absent if that is not known.
+            A change has diffs instead
+        after:
+          type: string
+          description: The state that it has left
+        undo:
+          type: string
+          description: "The command that undoes it; absent if it has none, or if a\
+            \ later entry has replaced its effect"
+        mayUndo:
+          type: boolean
+          description: Whether it has an `undo` that the caller's permissions allow.
+            A rollback also checks each item
+        change:
+          $ref: "#/components/schemas/TimelineChange"
+          description: "The change, if that is its kind"
+      required:
+      - kind
+      - at
+      - summary
+      - mayUndo
+    TimelineEventPage:
+      type: object
+      properties:
+        namespace:
+          type: string
+          description: The namespace's name
+        entries:
+          type: array
+          items:
+            $ref: "#/components/schemas/TimelineEvent"
+          description: "The entries, newest first"
+        next:
+          type: string
+          description: The `cursor` for the next page; absent on the last page
+        filtered:
+          type: boolean
+          description: "True if the caller's grants cover only part of the collection,\
+            \ so that entries and counts leave out the rest; otherwise absent"
+      required:
+      - namespace
+      - entries
     TimelineItem:
       type: object
       properties:
@@ -11545,6 +11675,7 @@ components:
           - unknown-item
           - unknown-application
           - unknown-release
+          - unknown-entry
           - unknown-property
           - unknown-schema
           - unknown-source
@@ -15640,7 +15771,8 @@ paths:
         required: true
         schema:
           type: string
-      - description: "Lists only the items of this application, including shared ones"
+      - description: "Lists only what concerns this application, including its shared\
+          \ items"
         name: app
         in: query
         schema:
@@ -22627,6 +22759,13 @@ paths:
           format: int32
           maximum: 10000
           minimum: 0
+      - description: "Publishes despite approvals and freezes. Requires `admin`, and\
+          \ undoes only the namespace's latest change, within a day, unless that is\
+          \ a secret's"
+        name: force
+        in: query
+        schema:
+          type: boolean
       - description: "The reason for the change, recorded in the history"
         name: message
         in: query
@@ -26204,6 +26343,157 @@ paths:
             schema:
               type: string
               format: binary
+  /api/v1/namespaces/{namespace}/timeline:
+    get:
+      summary: "List the changes, deployments, outages and operators' actions, newest\
+        \ first"
+      description: "An application's timeline also has the entries of the services\
+        \ that its processes watch, apart from their deployments."
+      operationId: listTimelineEntries
+      tags:
+      - Configuration
+      parameters:
+      - name: namespace
+        in: path
+        required: true
+        schema:
+          type: string
+      - description: "Lists only what concerns this application, including its shared\
+          \ items"
+        name: app
+        in: query
+        schema:
+          type: string
+      - description: '`local` (default) reads this node''s state; `linearizable` includes
+          every acknowledged write'
+        name: consistency
+        in: query
+        schema:
+          type: string
+          enum:
+          - local
+          - linearizable
+      - description: The `next` value of the previous page
+        name: cursor
+        in: query
+        schema:
+          type: string
+      - description: Includes a diff of each text item in `unified`
+        name: diff
+        in: query
+        schema:
+          type: boolean
+      - description: The maximum number of results
+        name: limit
+        in: query
+        schema:
+          type: integer
+          format: int32
+          maximum: 1000
+          minimum: 1
+          default: 100
+      - description: "Starts after this revision, or a time such as `2027-01-31T14:00:00Z`"
+        name: since
+        in: query
+        schema:
+          type: string
+      - description: Ends with this revision or time
+        name: until
+        in: query
+        schema:
+          type: string
+      - $ref: "#/components/parameters/MIN_REVISION"
+      responses:
+        "200":
+          description: OK
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/TimelineEventPage"
+          headers:
+            Muster-Revision:
+              $ref: "#/components/headers/Muster-Revision"
+            ETag:
+              $ref: "#/components/headers/ETag"
+        "400":
+          $ref: "#/components/responses/Status400"
+        "401":
+          $ref: "#/components/responses/Status401"
+        "403":
+          $ref: "#/components/responses/Status403"
+        "404":
+          $ref: "#/components/responses/Status404"
+        "429":
+          $ref: "#/components/responses/Status429"
+        "500":
+          $ref: "#/components/responses/Status500"
+        "503":
+          $ref: "#/components/responses/Status503"
+  /api/v1/namespaces/{namespace}/timeline/{number}/undo:
+    post:
+      summary: "Undo a change of weights, settings or rules for reviews, a drain or\
+        \ a maintenance"
+      description: "Requires the permission of the same write without an undo. Fails\
+        \ unless things are still as the entry has left them. To undo a change of\
+        \ items, pass its revision to `rollback`."
+      operationId: undoTimelineEntry
+      tags:
+      - Configuration
+      parameters:
+      - name: namespace
+        in: path
+        required: true
+        schema:
+          type: string
+      - description: The entry's revision
+        name: number
+        in: path
+        required: true
+        schema:
+          type: integer
+          format: int64
+      - description: "The author of the change, recorded in the history"
+        name: author
+        in: query
+        schema:
+          type: string
+      - description: "The reason for the change, recorded in the history"
+        name: message
+        in: query
+        schema:
+          type: string
+      responses:
+        "200":
+          description: OK
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/EntryUndone"
+          headers:
+            Muster-Revision:
+              $ref: "#/components/headers/Muster-Revision"
+            ETag:
+              $ref: "#/components/headers/ETag"
+        "400":
+          $ref: "#/components/responses/Status400"
+        "401":
+          $ref: "#/components/responses/Status401"
+        "403":
+          $ref: "#/components/responses/Status403"
+        "404":
+          $ref: "#/components/responses/Status404"
+        "409":
+          $ref: "#/components/responses/Status409"
+        "412":
+          $ref: "#/components/responses/Status412"
+        "429":
+          $ref: "#/components/responses/Status429"
+        "500":
+          $ref: "#/components/responses/Status500"
+        "503":
+          $ref: "#/components/responses/Status503"
+        "507":
+          $ref: "#/components/responses/Status507"
   /api/v1/namespaces/{namespace}/traffic/{app}:
     get:
       summary: "Get an application's requests, errors and latency in the last hour"

@@ -2421,6 +2421,46 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/namespaces/{namespace}/timeline": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * List the changes, deployments, outages and operators' actions, newest first
+         * @description An application's timeline also has the entries of the services that its processes watch, apart from their deployments.
+         */
+        get: operations["listTimelineEntries"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/namespaces/{namespace}/timeline/{number}/undo": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Undo a change of weights, settings or rules for reviews, a drain or a maintenance
+         * @description Requires the permission of the same write without an undo. Fails unless things are still as the entry has left them. To undo a change of items, pass its revision to `rollback`.
+         */
+        post: operations["undoTimelineEntry"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/namespaces/{namespace}/traffic/{app}": {
         parameters: {
             query?: never;
@@ -4665,6 +4705,19 @@ export interface components {
              */
             members: number;
         };
+        /** @enum {string} */
+        EntryKind: "change" | "deployment" | "outage" | "weights" | "drain" | "maintenance" | "settings" | "recovery" | "rules";
+        EntryUndone: {
+            /** Format: int64 */
+            revision: number;
+            /**
+             * Format: int64
+             * @description The revision of the entry that was undone
+             */
+            undone: number;
+            /** @description Says so if no instance of the service is serving afterwards; otherwise absent */
+            warnings?: string[];
+        };
         Excerpt: {
             /** @description The text after the match. Ends with `…` if it was shortened */
             after: string;
@@ -5701,6 +5754,8 @@ export interface components {
         ListedProblem: {
             /** @description The affected applications that the caller may see */
             applications: string[];
+            /** @description The first entries of the timeline that could explain the problem and that the caller may read, the likeliest first. Absent if there are none, and after the first 20 problems that have a timeline */
+            causes?: components["schemas"]["ProblemCause"][];
             /** @description The check that has found it */
             check: string;
             /** @description `now` if the problem is critical or hurts users already, `soon` for any other warning and for an impaired service, and otherwise `none`. It orders the list, before the severity */
@@ -5718,7 +5773,7 @@ export interface components {
             request?: number;
             /** @description What the subject is: `cluster`, `member`, `token`, `zone`, `host`, `namespace`, `application`, `item`, `request`, `service`, `source`, `bridge` or `webhook` */
             scope: string;
-            /** @description `critical`, `warning`, `advice` about the setup, or a `notice` that raises no alert */
+            /** @description `critical`, `warning`, `advice` about the setup, or a `notice` that raises no alert. The outage of a service that has callers is critical */
             severity: string;
             /** @description The name of what has the problem; empty for the whole cluster */
             subject: string;
@@ -6771,7 +6826,7 @@ export interface components {
              * @description The stable error code, for programs to match on
              * @enum {string}
              */
-            code: "invalid-percent-encoding" | "invalid-utf8" | "encoded-slash" | "dot-segment" | "empty-segment" | "path-parameters" | "invalid-character" | "invalid-path" | "invalid-name" | "invalid-target" | "uri-too-long" | "unknown-parameter" | "repeated-parameter" | "invalid-parameter" | "invalid-cursor" | "invalid-header" | "invalid-fence" | "fence-not-supported" | "invalid-etag" | "headers-too-large" | "wait-too-long" | "bad-request" | "malformed-request" | "invalid-content-length" | "ambiguous-length" | "invalid-json" | "unknown-field" | "invalid-field" | "missing-field" | "unsupported-media-type" | "unsupported-content-encoding" | "body-too-large" | "body-timeout" | "malformed-body" | "invalid-permits" | "invalid-members" | "invalid-content" | "schema-violation" | "invalid-schema" | "unsupported-format" | "inapplicable-change" | "invalid-archive" | "reference-cycle" | "unknown-include" | "unreadable-layer" | "effective-too-large" | "limit-exceeded" | "subtree-too-large" | "queue-full" | "too-many-contenders" | "too-many-ephemerals" | "too-many-instances" | "too-many-members" | "too-many-requests" | "too-many-searches" | "too-many-sessions" | "too-many-transfers" | "too-many-watchers" | "data-budget-exceeded" | "namespace-full" | "no-master-key" | "damaged-secret" | "token-needed" | "invalid-token" | "not-allowed" | "foreign-host" | "foreign-origin" | "built-in-role" | "role-in-use" | "last-administrator" | "wrong-password" | "invalid-signature" | "weak-password" | "no-password" | "too-many-sign-ins" | "too-many-tokens" | "not-found" | "unknown-namespace" | "unknown-item" | "unknown-application" | "unknown-release" | "unknown-property" | "unknown-schema" | "unknown-source" | "unknown-cluster-member" | "unknown-rollout" | "unknown-change-request" | "unknown-service" | "unknown-instance" | "unknown-subscriber" | "unknown-host" | "unknown-node" | "unknown-session" | "unknown-semaphore" | "unknown-member" | "unknown-token" | "unknown-user" | "unknown-role" | "unknown-bridge" | "unknown-webhook" | "unknown-delivery" | "queue-empty" | "method-not-allowed" | "revision-gone" | "namespace-not-empty" | "namespace-has-bridges" | "namespace-not-filled" | "namespace-not-gone" | "items-violate-schema" | "membership-rejected" | "rollout-under-way" | "review-needed" | "canary-needed" | "harmful-change" | "frozen" | "base-moved" | "change-request-ended" | "change-request-changed" | "own-change-request" | "not-empty" | "no-parent" | "ephemeral-parent" | "protected-path" | "reserved-branch" | "no-lease" | "instance-taken-over" | "session-exists" | "not-acquired" | "not-held" | "claim-differs" | "in-use" | "counter-overflow" | "member-taken" | "members-differ" | "contention" | "incomplete-transfer" | "sync-failed" | "sync-blocked" | "already-exists" | "revision-conflict" | "version-conflict" | "stale-token" | "wrong-cluster" | "invalid-secret" | "revision-not-reached" | "check-incomplete" | "unavailable" | "internal-error";
+            code: "invalid-percent-encoding" | "invalid-utf8" | "encoded-slash" | "dot-segment" | "empty-segment" | "path-parameters" | "invalid-character" | "invalid-path" | "invalid-name" | "invalid-target" | "uri-too-long" | "unknown-parameter" | "repeated-parameter" | "invalid-parameter" | "invalid-cursor" | "invalid-header" | "invalid-fence" | "fence-not-supported" | "invalid-etag" | "headers-too-large" | "wait-too-long" | "bad-request" | "malformed-request" | "invalid-content-length" | "ambiguous-length" | "invalid-json" | "unknown-field" | "invalid-field" | "missing-field" | "unsupported-media-type" | "unsupported-content-encoding" | "body-too-large" | "body-timeout" | "malformed-body" | "invalid-permits" | "invalid-members" | "invalid-content" | "schema-violation" | "invalid-schema" | "unsupported-format" | "inapplicable-change" | "invalid-archive" | "reference-cycle" | "unknown-include" | "unreadable-layer" | "effective-too-large" | "limit-exceeded" | "subtree-too-large" | "queue-full" | "too-many-contenders" | "too-many-ephemerals" | "too-many-instances" | "too-many-members" | "too-many-requests" | "too-many-searches" | "too-many-sessions" | "too-many-transfers" | "too-many-watchers" | "data-budget-exceeded" | "namespace-full" | "no-master-key" | "damaged-secret" | "token-needed" | "invalid-token" | "not-allowed" | "foreign-host" | "foreign-origin" | "built-in-role" | "role-in-use" | "last-administrator" | "wrong-password" | "invalid-signature" | "weak-password" | "no-password" | "too-many-sign-ins" | "too-many-tokens" | "not-found" | "unknown-namespace" | "unknown-item" | "unknown-application" | "unknown-release" | "unknown-entry" | "unknown-property" | "unknown-schema" | "unknown-source" | "unknown-cluster-member" | "unknown-rollout" | "unknown-change-request" | "unknown-service" | "unknown-instance" | "unknown-subscriber" | "unknown-host" | "unknown-node" | "unknown-session" | "unknown-semaphore" | "unknown-member" | "unknown-token" | "unknown-user" | "unknown-role" | "unknown-bridge" | "unknown-webhook" | "unknown-delivery" | "queue-empty" | "method-not-allowed" | "revision-gone" | "namespace-not-empty" | "namespace-has-bridges" | "namespace-not-filled" | "namespace-not-gone" | "items-violate-schema" | "membership-rejected" | "rollout-under-way" | "review-needed" | "canary-needed" | "harmful-change" | "frozen" | "base-moved" | "change-request-ended" | "change-request-changed" | "own-change-request" | "not-empty" | "no-parent" | "ephemeral-parent" | "protected-path" | "reserved-branch" | "no-lease" | "instance-taken-over" | "session-exists" | "not-acquired" | "not-held" | "claim-differs" | "in-use" | "counter-overflow" | "member-taken" | "members-differ" | "contention" | "incomplete-transfer" | "sync-failed" | "sync-blocked" | "already-exists" | "revision-conflict" | "version-conflict" | "stale-token" | "wrong-cluster" | "invalid-secret" | "revision-not-reached" | "check-incomplete" | "unavailable" | "internal-error";
             /** @description An explanation of this occurrence; the wording may change */
             detail: string;
             /**
@@ -6783,6 +6838,16 @@ export interface components {
             title: string;
             /** @description The problem type, which is always `about:blank` */
             type?: string;
+        };
+        ProblemCause: {
+            /** @description Who did it; absent if nobody did, or if that is not known */
+            actor?: string;
+            /** @description When it happened */
+            at: string;
+            /** @description What happened, as plain text */
+            summary: string;
+            /** @description The command that undoes it; absent if none does */
+            undo?: string;
         };
         ProblemCheck: {
             /** @description False if a missing permission, or a member that is silent or older, may hide a problem */
@@ -8161,7 +8226,7 @@ export interface components {
             };
             /** @description What happened and why, for people */
             summary: string;
-            /** @description `arrived`, `left`, `serving` or `removed` for instances, and `degraded`, `restored` or `dismissed` for the service */
+            /** @description `arrived`, `left`, `serving` or `removed` for instances, and `degraded`, `restored`, `dismissed` or `settings` for the service */
             type: string;
             /**
              * Format: int64
@@ -8938,6 +9003,8 @@ export interface components {
             canaryRevision?: number;
             /** @description The newest of its Git commits, oldest first */
             commits: components["schemas"]["GitCommit"][];
+            /** @description True if it is a rollback that an administrator has published despite approvals and freezes */
+            forced?: boolean;
             /**
              * Format: int32
              * @description The number of its items, also beyond the filter; in a filtered list, of those that are visible
@@ -8967,6 +9034,43 @@ export interface components {
             untried: boolean;
             /** @description Why its canary waits, has halted or is paused, or which failures it was cleared of */
             why?: string;
+        };
+        TimelineEvent: {
+            /** @description Who has caused it; absent if nobody has, or if that is not known */
+            actor?: string;
+            /** @description The state that it has left */
+            after?: string;
+            /** @description When its last event happened. Equal events within ten seconds are one entry */
+            at: string;
+            /** @description The state that it has replaced; absent if that is not known. A change has diffs instead */
+            before?: string;
+            /** @description The change, if that is its kind */
+            change?: components["schemas"]["TimelineChange"];
+            /** @description What it is about. `recovery` is the return of instances to traffic, and `rules` a change of approvals, freezes or the required canary */
+            kind: components["schemas"]["EntryKind"];
+            /** @description Whether it has an `undo` that the caller's permissions allow. A rollback also checks each item */
+            mayUndo: boolean;
+            /**
+             * Format: int64
+             * @description The revision of its last event; absent if that was not recorded
+             */
+            revision?: number;
+            /** @description The service from whose history it comes */
+            service?: string;
+            /** @description What has happened, or the first items of a change */
+            summary: string;
+            /** @description The command that undoes it; absent if it has none, or if a later entry has replaced its effect */
+            undo?: string;
+        };
+        TimelineEventPage: {
+            /** @description The entries, newest first */
+            entries: components["schemas"]["TimelineEvent"][];
+            /** @description True if the caller's grants cover only part of the collection, so that entries and counts leave out the rest; otherwise absent */
+            filtered?: boolean;
+            /** @description The namespace's name */
+            namespace: string;
+            /** @description The `cursor` for the next page; absent on the last page */
+            next?: string;
         };
         TimelineItem: {
             /** @description The action of its release; absent if the change is not published */
@@ -12447,7 +12551,7 @@ export interface operations {
     listTimeline: {
         parameters: {
             query?: {
-                /** @description Lists only the items of this application, including shared ones */
+                /** @description Lists only what concerns this application, including its shared items */
                 app?: string;
                 /** @description `local` (default) reads this node's state; `linearizable` includes every acknowledged write */
                 consistency?: "local" | "linearizable";
@@ -16874,6 +16978,8 @@ export interface operations {
                 dryRun?: boolean;
                 /** @description How many processes may fail. With 0 (default), one rejection or half of the canaries count as a failure */
                 failures?: number;
+                /** @description Publishes despite approvals and freezes. Requires `admin`, and undoes only the namespace's latest change, within a day, unless that is a secret's */
+                force?: boolean;
                 /** @description The reason for the change, recorded in the history */
                 message?: string;
                 /** @description The highest result of the query that passes, such as `0.01` */
@@ -19251,6 +19357,96 @@ export interface operations {
             409: components["responses"]["Status409"];
             413: components["responses"]["Status413"];
             415: components["responses"]["Status415"];
+            429: components["responses"]["Status429"];
+            500: components["responses"]["Status500"];
+            503: components["responses"]["Status503"];
+            507: components["responses"]["Status507"];
+        };
+    };
+    listTimelineEntries: {
+        parameters: {
+            query?: {
+                /** @description Lists only what concerns this application, including its shared items */
+                app?: string;
+                /** @description `local` (default) reads this node's state; `linearizable` includes every acknowledged write */
+                consistency?: "local" | "linearizable";
+                /** @description The `next` value of the previous page */
+                cursor?: string;
+                /** @description Includes a diff of each text item in `unified` */
+                diff?: boolean;
+                /** @description The maximum number of results */
+                limit?: number;
+                /** @description Starts after this revision, or a time such as `2027-01-31T14:00:00Z` */
+                since?: string;
+                /** @description Ends with this revision or time */
+                until?: string;
+            };
+            header?: {
+                /** @description Delays the response until this node has applied the revision */
+                "Muster-Min-Revision"?: components["parameters"]["MIN_REVISION"];
+            };
+            path: {
+                namespace: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    ETag: components["headers"]["ETag"];
+                    "Muster-Revision": components["headers"]["Muster-Revision"];
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["TimelineEventPage"];
+                };
+            };
+            400: components["responses"]["Status400"];
+            401: components["responses"]["Status401"];
+            403: components["responses"]["Status403"];
+            404: components["responses"]["Status404"];
+            429: components["responses"]["Status429"];
+            500: components["responses"]["Status500"];
+            503: components["responses"]["Status503"];
+        };
+    };
+    undoTimelineEntry: {
+        parameters: {
+            query?: {
+                /** @description The author of the change, recorded in the history */
+                author?: string;
+                /** @description The reason for the change, recorded in the history */
+                message?: string;
+            };
+            header?: never;
+            path: {
+                namespace: string;
+                /** @description The entry's revision */
+                number: number;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    ETag: components["headers"]["ETag"];
+                    "Muster-Revision": components["headers"]["Muster-Revision"];
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["EntryUndone"];
+                };
+            };
+            400: components["responses"]["Status400"];
+            401: components["responses"]["Status401"];
+            403: components["responses"]["Status403"];
+            404: components["responses"]["Status404"];
+            409: components["responses"]["Status409"];
+            412: components["responses"]["Status412"];
             429: components["responses"]["Status429"];
             500: components["responses"]["Status500"];
             503: components["responses"]["Status503"];
