@@ -302,8 +302,15 @@ class ReadersTest {
     assertEquals(0, result.unconfirmedTotal());
   }
 
+  /** Lets the store's only member answer too, which has no clients. */
   private Set<String> called() {
-    return cluster.calledServices(Path.of("/services/shop")).join();
+    MemoryPeers member = peers.join("local");
+    try (var none = new SubscriptionRegistry(store, "local", ReadersTest::revision, clock::get)) {
+      var unused = new ClusterSubscriptions(store, member, none, clock::get);
+      return cluster.calledServices(Path.of("/services/shop")).join();
+    } finally {
+      member.leave();
+    }
   }
 
   private SubscriptionListing<ServiceConsumer> consumers() {

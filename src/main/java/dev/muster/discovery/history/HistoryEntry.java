@@ -83,7 +83,7 @@ public record HistoryEntry(
   }
 
   /** Returns whether somebody has taken the instances out of traffic. */
-  public boolean isWithdrawal() {
+  public boolean withdrawsInstances() {
     return type.equals(LEFT) && List.of("maintenance", "drained", "offline", "weight").contains(cause);
   }
 

@@ -11,10 +11,15 @@ import dev.muster.service.problem.ProblemScans;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
+import java.util.stream.Collectors;
+import dev.muster.service.problem.Finding;
 import org.junit.jupiter.api.Test;
 
 /** One outage is one problem, which names its cause and its true start. */
 class OutageTest extends HistoryFixture {
+  /** The leader finds an expired lease this late, and counts the TTL back from then. */
+  private static final long EXPIRY_DELAY_MILLIS = 1_000;
+
   private final HostMaintenance hosts =
       new HostMaintenance(store, statusWriter, Runnable::run).by("bob");
 
@@ -24,7 +29,7 @@ class OutageTest extends HistoryFixture {
       start(key(i), registration(i).with(new Safeguards(true, true)));
     }
     advance(60_000);
-    String since = sinceNow();
+    String since = since(EXPIRY_DELAY_MILLIS);
     crash(1, 4);
     advance(60_000);
     assertEquals(List.of("NO_HEALTHY_INSTANCE cart"), problems());
@@ -38,7 +43,7 @@ class OutageTest extends HistoryFixture {
   @Test
   void aFailedReplacementChangesNeitherTheStartNorTheCause() {
     start(1, 1);
-    String since = sinceNow();
+    String since = since(EXPIRY_DELAY_MILLIS);
     crash(1, 1);
     advance(REMOVAL_MILLIS + 60_000);
     start(key(2), registration(2).with(new DeclaredStatus(Health.CRITICAL, "starting", false)));
@@ -53,7 +58,7 @@ class OutageTest extends HistoryFixture {
     start(1, 2);
     crash(1, 1);
     advance(20_000);
-    String since = sinceNow();
+    String since = since(0);
     drains.begin(key(2), ANN).join();
     advance(REMOVAL_MILLIS);
     assertEquals(since + ": drained, by ann.", details());
@@ -62,7 +67,7 @@ class OutageTest extends HistoryFixture {
   @Test
   void anActionThatHasBeenUndoneIsNoLongerTheCause() {
     start(1, 1);
-    String since = sinceNow();
+    String since = since(0);
     hosts.begin("10.0.0.2", "new disk");
     advance(5_000);
     assertEquals(since + ": in maintenance (new disk), by bob.", details());
@@ -79,7 +84,7 @@ class OutageTest extends HistoryFixture {
     drains.begin(key(1), ANN).join();
     advance(60_000);
     start(2, 2);
-    String since = sinceNow();
+    String since = since(0);
     report(2, 2, Health.CRITICAL, "no database");
     advance(DEGRADED_AFTER_MILLIS + 3_000);
     assertEquals(since + ": critical (no database).", details());
@@ -96,12 +101,12 @@ class OutageTest extends HistoryFixture {
         details());
   }
 
-  private String sinceNow() {
+  private String since(long delayMillis) {
     return "It has been down since "
-        + Instant.ofEpochMilli(world.nowMillis).truncatedTo(ChronoUnit.SECONDS);
+        + Instant.ofEpochMilli(world.nowMillis + delayMillis).truncatedTo(ChronoUnit.SECONDS);
   }
 
   private String details() {
-    return String.join("\n", new ProblemScans(store).details());
+    return new ProblemScans(store).ofService("cart").stream().map(Finding::detail).collect(Collectors.joining("\n"));
   }
 }

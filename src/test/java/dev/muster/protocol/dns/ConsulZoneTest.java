@@ -192,7 +192,7 @@ class ConsulZoneTest {
     for (String name : List.of("mailer.shop.muster", "ledger.service.consul", "retired.shop.muster", "typo.service.consul")) {
       assertTrue(resolve(name, "A").startsWith("NXDOMAIN"), name);
     }
-    var cluster = new ClusterSubscriptions(fixture.store, new MemoryPeers("n1"), fixture.readers, () -> 0);
+    var cluster = new ClusterSubscriptions(fixture.store, new MemoryPeers("local"), fixture.readers, () -> 0);
     assertEquals(
         List.of("ledger", "Mailer"),
         List.copyOf(cluster.calledServices(NamespaceNodes.services(DnsFixture.NAMESPACE)).join()));

@@ -40,6 +40,10 @@ public final class ProblemScans {
     return all().stream().map(Finding::detail).toList();
   }
 
+  public List<Finding> ofService(String name) {
+    return scan().stream().filter(each -> each.subject().equals(name)).toList();
+  }
+
   /** Like {@link #next}, with the problems of restarts. */
   public List<String> withRestarts() {
     return alerting(all());
