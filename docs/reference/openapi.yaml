@@ -5126,7 +5126,7 @@ components:
         severity:
           type: string
           description: "`critical`, `warning`, `advice` about the setup, or a `notice`\
-            \ that raises no alert"
+            \ that raises no alert. The outage of a service that has callers is critical"
         harm:
           type: string
           description: "`now` if the problem is critical or hurts users already, `soon`\
@@ -5159,6 +5159,13 @@ components:
         remedy:
           type: string
           description: What an operator can do
+        causes:
+          type: array
+          items:
+            $ref: "#/components/schemas/ProblemCause"
+          description: "The first entries of the timeline that could explain the problem\
+            \ and that the caller may read, the likeliest first. Absent if there are\
+            \ none, and after the first 20 problems that have a timeline"
       required:
       - kind
       - check
@@ -6807,6 +6814,24 @@ components:
           type: boolean
           description: Previews this value of the namespace setting; the current value
             if omitted
+    ProblemCause:
+      type: object
+      properties:
+        at:
+          type: string
+          description: When it happened
+        actor:
+          type: string
+          description: "Who did it; absent if nobody did, or if that is not known"
+        summary:
+          type: string
+          description: "What happened, as plain text"
+        undo:
+          type: string
+          description: The command that undoes it; absent if none does
+      required:
+      - at
+      - summary
     ProblemCheck:
       type: object
       properties:

@@ -5754,6 +5754,8 @@ export interface components {
         ListedProblem: {
             /** @description The affected applications that the caller may see */
             applications: string[];
+            /** @description The first entries of the timeline that could explain the problem and that the caller may read, the likeliest first. Absent if there are none, and after the first 20 problems that have a timeline */
+            causes?: components["schemas"]["ProblemCause"][];
             /** @description The check that has found it */
             check: string;
             /** @description `now` if the problem is critical or hurts users already, `soon` for any other warning and for an impaired service, and otherwise `none`. It orders the list, before the severity */
@@ -5771,7 +5773,7 @@ export interface components {
             request?: number;
             /** @description What the subject is: `cluster`, `member`, `token`, `zone`, `host`, `namespace`, `application`, `item`, `request`, `service`, `source`, `bridge` or `webhook` */
             scope: string;
-            /** @description `critical`, `warning`, `advice` about the setup, or a `notice` that raises no alert */
+            /** @description `critical`, `warning`, `advice` about the setup, or a `notice` that raises no alert. The outage of a service that has callers is critical */
             severity: string;
             /** @description The name of what has the problem; empty for the whole cluster */
             subject: string;
@@ -6836,6 +6838,16 @@ export interface components {
             title: string;
             /** @description The problem type, which is always `about:blank` */
             type?: string;
+        };
+        ProblemCause: {
+            /** @description Who did it; absent if nobody did, or if that is not known */
+            actor?: string;
+            /** @description When it happened */
+            at: string;
+            /** @description What happened, as plain text */
+            summary: string;
+            /** @description The command that undoes it; absent if none does */
+            undo?: string;
         };
         ProblemCheck: {
             /** @description False if a missing permission, or a member that is silent or older, may hide a problem */

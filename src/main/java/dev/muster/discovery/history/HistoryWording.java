@@ -23,6 +23,11 @@ public final class HistoryWording {
                   : "Settings changed";
           default -> entry.type();
         };
+    return what + (entry.cause().isEmpty() ? "" : ": ") + reason(entry);
+  }
+
+  /** Returns why it happened, such as "in maintenance (new disk)". */
+  public static String reason(HistoryEntry entry) {
     String why =
         switch (entry.cause()) {
           case "maintenance" -> "in maintenance";
@@ -39,8 +44,6 @@ public final class HistoryWording {
           case "replaced" -> "another process took over its ID";
           default -> entry.cause();
         };
-    return what
-        + (why.isEmpty() ? "" : ": " + why)
-        + (entry.detail().isEmpty() ? "" : " (" + entry.detail() + ")");
+    return why + (entry.detail().isEmpty() ? "" : " (" + entry.detail() + ")");
   }
 }
