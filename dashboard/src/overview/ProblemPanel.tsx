@@ -11,7 +11,15 @@ import { formatCount, formatNumber } from "../ui/numbers";
 import { useDefaultNamespace } from "../ui/useDefaultNamespace";
 import { ServerText } from "../ui/ServerText";
 import { Causes } from "./Causes";
-import { APPLICATION_KINDS, causeOf, groupOf, linkOf, timelineOf, type Group, type Problem } from "./problems";
+import {
+  APPLICATION_KINDS,
+  causeOf,
+  groupOf,
+  linkOf,
+  timelineOf,
+  type Group,
+  type Problem,
+} from "./problems";
 
 const NAMES_MAX = 3;
 const ICONS = { danger: DangerIcon, warning: WarningIcon, info: InfoIcon, success: CheckIcon };
@@ -145,7 +153,9 @@ function Row({ problem }: { problem: Problem }) {
         <p>
           <ServerText text={summary} />
         </p>
-        {problem.causes && <Causes causes={problem.causes} timeline={hasPages ? timelineOf(problem) : undefined} />}
+        {problem.causes && (
+          <Causes causes={problem.causes} timeline={hasPages ? timelineOf(problem) : undefined} />
+        )}
         <span>
           <ServerText text={remedy} />
         </span>
