@@ -11,7 +11,8 @@ interface Props {
 /** Lists what may have caused a problem, the likeliest first, with who and when. */
 export function Causes({ causes, timeline }: Props) {
   return (
-    <div className="overview-causes" role="group" aria-label="Possible causes">
+    <div className="overview-causes">
+      <p className="muster-subtle">Possible {causes.length === 1 ? "cause" : "causes"}:</p>
       {causes.map(({ at, actor, summary, undo }, index) => (
         <p key={index}>
           {summary}

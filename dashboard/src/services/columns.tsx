@@ -34,7 +34,7 @@ export function columnsOf(name: ServiceName, selected: string): readonly Column<
       name: "Health",
       width: "minmax(9.5rem, 1fr)",
       cell: (instance) => (
-        <span className="services-health" data-reason={instance.maintenance ?? instance.reason}>
+        <span className="services-reason" data-reason={instance.maintenance ?? instance.reason}>
           <InstanceStatusLabel instance={instance} />
         </span>
       ),

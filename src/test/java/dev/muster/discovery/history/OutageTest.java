@@ -3,6 +3,7 @@ package dev.muster.discovery.history;
 import static dev.muster.discovery.history.HistoryLimits.DEGRADED_AFTER_MILLIS;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import dev.muster.discovery.catalog.ServiceSettings;
 import dev.muster.discovery.instance.Health;
 import dev.muster.discovery.instance.Safeguards;
 import dev.muster.discovery.registration.DeclaredStatus;
@@ -35,7 +36,8 @@ class OutageTest extends HistoryFixture {
     assertEquals(List.of("NO_HEALTHY_INSTANCE cart"), problems());
     assertEquals(since, details().split(": ", -1)[0]);
 
-    advance(15 * 60_000);
+    advance(ServiceSettings.DEFAULT.protectionMaxMillis());
+    advance(2 * REMOVAL_MILLIS);
     assertEquals(List.of("SERVICE_ENDED cart"), new ProblemScans(store).next());
     assertEquals(since, details().split(": ", -1)[0]);
   }
