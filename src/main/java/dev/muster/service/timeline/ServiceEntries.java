@@ -1,5 +1,6 @@
 package dev.muster.service.timeline;
 
+import dev.muster.discovery.catalog.TrafficStatus;
 import dev.muster.discovery.catalog.ServiceSettings;
 import dev.muster.discovery.history.HistoryEntry;
 import dev.muster.discovery.history.HistoryLimits;
@@ -8,7 +9,6 @@ import dev.muster.discovery.history.ServiceRecord;
 import dev.muster.discovery.history.SettingsEdit;
 import dev.muster.discovery.instance.AgentOptions;
 import dev.muster.discovery.instance.InstanceAddresses;
-import dev.muster.discovery.instance.InstanceStatus;
 import dev.muster.discovery.registration.HostMaintenance;
 import dev.muster.store.core.Node;
 import dev.muster.store.core.Path;
@@ -227,7 +227,7 @@ public final class ServiceEntries {
     for (String id : event.instances().keySet()) {
       Node node = instance(id);
       if (node != null
-          && InstanceStatus.isDraining(node)
+          && TrafficStatus.of(ServiceSettings.of(service), id, node).has(TrafficStatus.Reason.DRAINED)
           && isRecorded(node, event.revision())
           && later.stream()
               .allMatch(each -> each.isComplete() && !each.instances().containsKey(id))) {

@@ -10,8 +10,8 @@ import dev.muster.discovery.catalog.ServiceSettingsStore;
 import dev.muster.discovery.instance.Health;
 import dev.muster.discovery.instance.InstanceStatus;
 import dev.muster.discovery.registration.DeclaredStatus;
-import dev.muster.store.core.Change;
 import dev.muster.service.problem.ProblemScans;
+import dev.muster.store.core.Change;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

@@ -7,12 +7,12 @@ import dev.muster.discovery.instance.Health;
 import dev.muster.discovery.instance.Safeguards;
 import dev.muster.discovery.registration.DeclaredStatus;
 import dev.muster.discovery.registration.HostMaintenance;
+import dev.muster.service.problem.Finding;
 import dev.muster.service.problem.ProblemScans;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.stream.Collectors;
-import dev.muster.service.problem.Finding;
 import org.junit.jupiter.api.Test;
 
 /** One outage is one problem, which names its cause and its true start. */
@@ -107,6 +107,7 @@ class OutageTest extends HistoryFixture {
   }
 
   private String details() {
-    return new ProblemScans(store).ofService("cart").stream().map(Finding::detail).collect(Collectors.joining("\n"));
+    return new ProblemScans(store)
+        .ofService("cart").stream().map(Finding::detail).collect(Collectors.joining("\n"));
   }
 }
