@@ -97,7 +97,8 @@ test("a phone shows an incident's cause first, and leads to its undo", async () 
   await expectRow(0, /payments: Weights changed .*, by .*(now|ago)\. Undo/);
   await expectRow(1, /connection refused[^]*A change to orders\.yaml, by .*ann.*\. Undo/);
   await expectRow(2, /stock-1: .*in maintenance \(new disk\), by .*\. Undo/);
-  await expectRow(3, /store\/mail has no instance left\. It has been down since .*: no heartbeats/);
+  // The cause is the removal if that is recorded together with the silence.
+  await expectRow(3, /mail has no instance left.*down since .*: (no heartbeats|.* expired)/);
   await browser.checkAccessibility("overview-causes");
 
   await page.setViewportSize(NARROW);

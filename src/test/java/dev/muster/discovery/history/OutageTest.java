@@ -38,7 +38,7 @@ class OutageTest extends HistoryFixture {
 
     advance(ServiceSettings.DEFAULT.protectionMaxMillis());
     advance(2 * REMOVAL_MILLIS);
-    assertEquals(List.of("SERVICE_ENDED cart"), new ProblemScans(store).next());
+    assertEquals(List.of("SERVICE_ENDED cart"), problems());
     assertEquals(since, details().split(": ", -1)[0]);
   }
 
