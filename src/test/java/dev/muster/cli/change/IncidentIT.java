@@ -119,7 +119,8 @@ class IncidentIT extends CliFixture {
 
   /** Waits until doctor's first line names payments and the cause, and returns its report. */
   private String doctor(String cause) {
-    Await.that("doctor names the cause first").atMost(Duration.ofSeconds(30))
+    Await.that("doctor names the cause first")
+        .atMost(Duration.ofSeconds(30))
         .untilAsserted(() -> {
           String first = runAs(onCall, 1, "doctor").out().lines().findFirst().orElse("");
           assertContains(namespace + "/payments", first);
