@@ -8,6 +8,7 @@ import dev.muster.cli.output.HarmText;
 import dev.muster.cli.output.Terminal;
 import dev.muster.cli.plan.AllowOption;
 import dev.muster.cli.plan.AttributionOptions;
+import dev.muster.cli.plan.ForceOption;
 import dev.muster.cli.plan.PlanOptions;
 import dev.muster.cli.plan.PlanText;
 import dev.muster.cli.wait.ChangeWait;
@@ -219,6 +220,7 @@ public record RequestCommands(ConnectionOptions connection, Terminal terminal) {
   int rollback(
       @Parameters(paramLabel = "NUMBER") long number,
       @Mixin PlanOptions plan,
+      @Mixin ForceOption force,
       @Mixin AttributionOptions attribution)
       throws IOException {
     JsonNode progress = progress(number);
@@ -238,7 +240,7 @@ public record RequestCommands(ConnectionOptions connection, Terminal terminal) {
         connection
             .request("POST", "rollback")
             .param("revision", progress.path("publishedRevision"));
-    return plan.run(connection, terminal, attribution.applyTo(request));
+    return force.run(attribution.applyTo(request), each -> plan.run(connection, terminal, each));
   }
 
   @Command(description = "Withdraw a request.")

@@ -5,6 +5,7 @@ import dev.muster.cli.api.ConnectionOptions;
 import dev.muster.cli.api.Points;
 import dev.muster.cli.output.Terminal;
 import dev.muster.cli.plan.AttributionOptions;
+import dev.muster.cli.plan.ForceOption;
 import dev.muster.cli.plan.PlanOptions;
 import java.io.IOException;
 import java.util.concurrent.Callable;
@@ -32,6 +33,7 @@ public final class RollbackCommand implements Callable<Integer> {
   boolean keepsShared;
 
   @Mixin PlanOptions plan = new PlanOptions();
+  @Mixin ForceOption force = new ForceOption();
   @Mixin AttributionOptions attribution = new AttributionOptions();
 
   private final ConnectionOptions connection;
@@ -50,6 +52,7 @@ public final class RollbackCommand implements Callable<Integer> {
             .param("to", Points.resolve(to))
             .param("app", app)
             .param("shared", keepsShared ? "false" : null);
-    return plan.runRollback(connection, terminal, attribution.applyTo(request));
+    return force.run(
+        attribution.applyTo(request), each -> plan.runRollback(connection, terminal, each));
   }
 }

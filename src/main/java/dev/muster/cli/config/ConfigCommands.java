@@ -11,6 +11,7 @@ import dev.muster.cli.completion.NameList;
 import dev.muster.cli.output.SecretMask;
 import dev.muster.cli.output.Terminal;
 import dev.muster.cli.plan.AttributionOptions;
+import dev.muster.cli.plan.ForceOption;
 import dev.muster.cli.plan.PlanOptions;
 import dev.muster.cli.plan.PlanText;
 import dev.muster.error.SuggestedCommand;
@@ -315,10 +316,11 @@ public record ConfigCommands(ConnectionOptions connection, Terminal terminal) {
       @Parameters(paramLabel = "REVISION", description = "As listed by 'config history'.")
           long revision,
       @Mixin PlanOptions plan,
+      @Mixin ForceOption force,
       @Mixin AttributionOptions attribution)
       throws IOException {
     ApiRequest request = connection.request("POST", "rollback").param("revision", revision);
-    return plan.run(connection, terminal, attribution.applyTo(request));
+    return force.run(attribution.applyTo(request), each -> plan.run(connection, terminal, each));
   }
 
   @Command(description = "Print an item now and whenever it changes.")

@@ -6,7 +6,7 @@ import dev.muster.config.history.ChangeRecord.End;
 import dev.muster.config.history.Lineage;
 import dev.muster.config.history.Origin;
 import dev.muster.config.history.Point;
-import dev.muster.config.history.Releases;
+import dev.muster.config.history.RecentChanges;
 import dev.muster.config.history.Releases.Release;
 import dev.muster.config.history.UnfinishedChange;
 import dev.muster.config.reason.Reason;
@@ -119,17 +119,18 @@ public record ChangeTimeline(
   /** Returns the selected releases of the newest revisions, by revision and item. */
   private SortedMap<Long, SortedMap<String, Release>> releases(long belowRevision, int limit) {
     NavigableMap<Long, SortedMap<String, Release>> newest = new TreeMap<>();
-    for (String item : Releases.changedAfter(state, namespace, 0).filter(isListed).toList()) {
-      Releases.newestFirst(state, namespace, item)
-          .takeWhile(release -> newest.size() < limit || release.revision() >= newest.firstKey())
-          .filter(release -> isInRange(release.revision(), release.millis(), belowRevision))
-          .forEach(release -> {
-            newest.computeIfAbsent(release.revision(), first -> new TreeMap<>()).put(item, release);
-            if (newest.size() > limit) {
-              newest.pollFirstEntry();
-            }
-          });
-    }
+    long below =
+        until == null || until.isTime()
+            ? belowRevision
+            : Math.min(belowRevision, until.value() + 1);
+    RecentChanges.newestFirst(state, namespace, below, isListed)
+        .takeWhile(each -> since == null || since.precedes(each.release()))
+        .filter(each -> until == null || !until.precedes(each.release()))
+        .takeWhile(each -> newest.size() < limit || newest.containsKey(each.release().revision()))
+        .forEachOrdered(each ->
+            newest
+                .computeIfAbsent(each.release().revision(), first -> new TreeMap<>())
+                .put(each.item(), each.release()));
     return newest;
   }
 
@@ -157,11 +158,12 @@ public record ChangeTimeline(
         any.millis(),
         outcome,
         new ChangeRecord(
-            record.origin(),
-            any.publication(),
-            record.request(),
-            List.copyOf(releases.keySet()),
-            record.canary()),
+                record.origin(),
+                any.publication(),
+                record.request(),
+                List.copyOf(releases.keySet()),
+                record.canary())
+            .withForced(record.forced()),
         Math.max(any.changeSize(), releases.size()),
         releases);
   }

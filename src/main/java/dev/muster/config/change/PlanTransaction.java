@@ -12,6 +12,7 @@ import dev.muster.config.item.Content;
 import dev.muster.config.item.ItemMetadata;
 import dev.muster.config.label.SharedLabel;
 import dev.muster.config.reason.Reason;
+import dev.muster.config.review.ChangeRule;
 import dev.muster.config.review.ChangeRule.ReviewStatus;
 import dev.muster.config.rollout.ChangeRollout;
 import dev.muster.config.rollout.Rollout;
@@ -230,8 +231,17 @@ record PlanTransaction(PlannedWrite write, List<Blocker> blockers) {
         changes.addAll(
             new ChangeRecord(
                     changeSet.origin(), changeSet.publication(), changeSet.request(), items, null)
+                .withForced(isForcedRollback())
                 .put(state, namespace));
       }
+    }
+
+    /** Muster's own rollbacks need no approvals either, but nobody has forced them. */
+    private boolean isForcedRollback() {
+      return plan.isRollback()
+          && changeSet.request() == 0
+          && changeSet.reviewStatus() == ChangeRule.ReviewStatus.FORCED
+          && !changeSet.terms().isExempt();
     }
 
     /** Ends the rollout of a changed item, for all of its items. */

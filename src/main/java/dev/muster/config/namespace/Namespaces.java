@@ -22,6 +22,7 @@ import dev.muster.config.history.Filling;
 import dev.muster.config.history.LostHistories;
 import dev.muster.config.history.Releases;
 import dev.muster.config.history.Retention;
+import dev.muster.config.item.Publication;
 import dev.muster.config.restart.Restarts;
 import dev.muster.config.review.ChangeRequest;
 import dev.muster.config.review.ChangeRule;
@@ -54,6 +55,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.pcollections.PSortedMap;
 import org.pcollections.TreePMap;
@@ -187,18 +189,24 @@ public class Namespaces {
     return PlanWriter.run(
         store,
         state ->
-            put(state, name, update, new Precondition.Absent())
+            put(state, name, update, new Precondition.Absent(), Publication.ANONYMOUS)
                 .with(List.of(), List.of(Filling.begin(name))));
   }
 
   /** Creates a namespace, or updates the settings of an existing one. */
   public CompletableFuture<WriteResult> put(
       String name, NamespaceUpdate update, Precondition precondition) {
-    return PlanWriter.run(store, state -> put(state, name, update, precondition));
+    return put(name, update, precondition, Publication.ANONYMOUS);
+  }
+
+  /** Does the same, and names the author of a change of the rules for reviews. */
+  public CompletableFuture<WriteResult> put(
+      String name, NamespaceUpdate update, Precondition precondition, Publication by) {
+    return PlanWriter.run(store, state -> put(state, name, update, precondition, by));
   }
 
   private static PlannedWrite put(
-      State state, String name, NamespaceUpdate update, Precondition precondition) {
+      State state, String name, NamespaceUpdate update, Precondition precondition, Publication by) {
     Path path = path(name);
     Node existing = state.tree().find(path);
     PSortedMap<String, String> attributes =
@@ -244,7 +252,10 @@ public class Namespaces {
         ? PlannedWrite.unchanged(guards, existing)
         : PlannedWrite.put(
             guards,
-            List.of(new Change.SetAttributes(path, attributes)),
+            Stream.concat(
+                    ChangeRule.recordEdit(state, name, attributes, by).stream(),
+                    Stream.of(new Change.SetAttributes(path, attributes)))
+                .toList(),
             WriteResult.Effect.REPLACED);
   }
 

@@ -18,6 +18,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 import java.util.SortedMap;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -128,6 +129,13 @@ public record ServiceSettings(
         rules,
         failoverBelow,
         isThresholdExplicit);
+  }
+
+  /** Returns the weight rules as in "10 for zone=a; 0 for all", or an empty text. */
+  public String describeWeights() {
+    return weights.stream()
+        .map(rule -> rule.weight() + " for " + (rule.where().isAll() ? "all" : rule.where()))
+        .collect(Collectors.joining("; "));
   }
 
   /** Returns the settings of a service's node, or the defaults if it has none. */

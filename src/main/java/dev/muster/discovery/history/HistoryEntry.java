@@ -1,10 +1,12 @@
 package dev.muster.discovery.history;
 
+import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import java.util.Collections;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /**
  * One event of a service, or several of one kind. The components are stored in this order. The type
@@ -15,6 +17,8 @@ import java.util.TreeMap;
  * @param actor who caused the events; empty if nobody did, or if the events differ in it
  * @param instances the address and port by id. A large entry lists only some.
  * @param isComplete whether it lists every instance that it counts
+ * @param revision the revision of the last event; 0 if it has none, or if that was not recorded
+ * @param edit what an event of the type {@link #SETTINGS} has changed; null if that is not known
  */
 public record HistoryEntry(
     long atMillis,
@@ -25,29 +29,91 @@ public record HistoryEntry(
     @JsonInclude(JsonInclude.Include.NON_EMPTY) String actor,
     int count,
     @JsonInclude(JsonInclude.Include.NON_EMPTY) SortedMap<String, String> instances,
-    boolean isComplete) {
+    boolean isComplete,
+    @JsonInclude(JsonInclude.Include.NON_DEFAULT) long revision,
+    @Nullable SettingsEdit edit) {
   /** An instance has registered. It has a cause if it does not serve yet. */
-  static final String ARRIVED = "arrived";
+  public static final String ARRIVED = "arrived";
 
   /** An instance has stopped serving, or is now out for another cause. */
-  static final String LEFT = "left";
+  public static final String LEFT = "left";
 
   /** An instance has begun to serve, for the first time or again. */
-  static final String SERVING = "serving";
+  public static final String SERVING = "serving";
 
-  static final String REMOVED = "removed";
-  static final String DEGRADED = "degraded";
-  static final String RESTORED = "restored";
-  static final String DISMISSED = "dismissed";
+  public static final String REMOVED = "removed";
+  public static final String DEGRADED = "degraded";
+  public static final String RESTORED = "restored";
+  public static final String DISMISSED = "dismissed";
+
+  /** The settings or the weight rules have changed. Such entries are never merged. */
+  public static final String SETTINGS = "settings";
+
+  /** The causes of a removal that mean a crash. */
+  static final List<String> CRASHES = List.of("expired", "disconnected", "failed", "ended");
 
   /** Returns an event of the service as a whole. */
   static HistoryEntry ofService(long atMillis, String type, String detail, String actor) {
     return new HistoryEntry(
-        atMillis, atMillis, type, "", detail, actor, 1, Collections.emptySortedMap(), true);
+        atMillis,
+        atMillis,
+        type,
+        "",
+        detail,
+        actor,
+        1,
+        Collections.emptySortedMap(),
+        true,
+        0,
+        null);
+  }
+
+  static HistoryEntry ofSettings(
+      long atMillis, String actor, long revision, @Nullable SettingsEdit edit) {
+    return new HistoryEntry(
+        atMillis,
+        atMillis,
+        SETTINGS,
+        "",
+        "",
+        actor,
+        1,
+        Collections.emptySortedMap(),
+        true,
+        revision,
+        edit);
+  }
+
+  @JsonIgnore
+  public boolean isSettings() {
+    return type.equals(SETTINGS);
+  }
+
+  /** Returns whether instances have failed or crashed, as opposed to being stopped on purpose. */
+  @JsonIgnore
+  public boolean isFailure() {
+    return type.equals(REMOVED)
+        ? CRASHES.contains(cause)
+        : type.equals(LEFT) && List.of("critical", "warning", "silent", "kept").contains(cause);
   }
 
   boolean beginsServing() {
     return type.equals(SERVING) || (type.equals(ARRIVED) && cause.isEmpty());
+  }
+
+  boolean isLoss() {
+    return type.equals(LEFT) || type.equals(REMOVED);
+  }
+
+  /** Returns whether somebody has taken the instances out of traffic. */
+  public boolean withdrawsInstances() {
+    return type.equals(LEFT)
+        && List.of("maintenance", "drained", "offline", "weight").contains(cause);
+  }
+
+  /** Returns whether the instances had fallen silent some time before the entry was made. */
+  boolean isSilence() {
+    return cause.equals("silent") || cause.equals("kept") || cause.equals("expired");
   }
 
   boolean hasKindOf(HistoryEntry other) {
@@ -57,6 +123,7 @@ public record HistoryEntry(
   /** Returns whether a later event differs only in its instance, and follows soon. */
   boolean isRepeatedBy(HistoryEntry later) {
     return hasKindOf(later)
+        && !isSettings()
         && detail.equals(later.detail)
         && actor.equals(later.actor)
         && later.untilMillis - atMillis <= HistoryLimits.AT_ONCE_MILLIS;
@@ -88,12 +155,14 @@ public record HistoryEntry(
         actor.equals(later.actor) ? actor : "",
         count + later.count,
         both,
-        listsAll);
+        listsAll,
+        Math.max(revision, later.revision),
+        null);
   }
 
   /** Returns roughly the size of the stored JSON. */
   int estimateBytes() {
-    int bytes = 150 + detail.length() + actor.length();
+    int bytes = 170 + detail.length() + actor.length() + (edit == null ? 0 : edit.estimateBytes());
     for (var instance : instances.entrySet()) {
       bytes += instance.getKey().length() + instance.getValue().length() + 6;
     }

@@ -105,10 +105,35 @@ public record ServiceRecord(
     return owner != null && record.stat().modifiedRevision() > owner.stat().createdRevision();
   }
 
+  /** Returns the parent of a namespace's records, whose children are named like the services. */
+  public static @Nullable Node folder(State state, String namespace) {
+    return state.tree().find(ALL.child(namespace));
+  }
+
   /** Returns when a service's history was last written, or null if it has none. */
   public static @Nullable Long lastWriteMillis(State state, Path service) {
     Node record = findNode(state, service);
     return record == null ? null : record.stat().modifiedMillis();
+  }
+
+  /** Returns the same for all services of a namespace that have a history, by name. */
+  public static Map<String, Long> lastWritesMillis(State state, String namespace) {
+    Map<String, Long> found = new TreeMap<>();
+    state
+        .tree()
+        .children(ALL.child(namespace))
+        .forEach((name, node) -> {
+          if (isCurrent(state, namespace, node)) {
+            found.put(name, node.stat().modifiedMillis());
+          }
+        });
+    return found;
+  }
+
+  /** Returns a revision up to which all records have every event. */
+  public static long completeRevision(State state) {
+    Node all = state.tree().find(ALL);
+    return all == null ? 0 : Long.parseLong(all.data().utf8());
   }
 
   /** Returns the record of the service at a path, which is empty if there is none. */

@@ -18,6 +18,8 @@ import dev.muster.discovery.instance.InstanceAddresses;
 import dev.muster.discovery.instance.InstanceKey;
 import dev.muster.discovery.instance.InstanceStatus;
 import dev.muster.discovery.instance.TextRules;
+import dev.muster.error.ErrorCode;
+import dev.muster.error.MusterException;
 import dev.muster.store.core.Bytes;
 import dev.muster.store.core.Change;
 import dev.muster.store.core.Command;
@@ -154,6 +156,19 @@ public final class HostMaintenance {
       throw DiscoveryErrors.unknownHost(address);
     }
     return result;
+  }
+
+  /** Ends a maintenance, or fails unless this revision has been the last to write it. */
+  public Updated end(String address, long expectedRevision) {
+    Path path = path(address);
+    List<Guard> unchanged = List.of(new Guard.Modified(path, expectedRevision));
+    List<Change> deletion = List.of(new Change.Delete(path));
+    if (awaitUncancellably(RetryLoop.commit(store, DiscoveryErrors.CONFLICTS, unchanged, deletion))
+        .isRetry()) {
+      throw new MusterException(
+          ErrorCode.REVISION_CONFLICT, "The maintenance of " + address + " has just changed.");
+    }
+    return updateInstances(path.name(), null, new Guard.Absent(path));
   }
 
   /**

@@ -4,6 +4,7 @@ import dev.muster.access.permission.Address;
 import dev.muster.access.permission.Verb;
 import dev.muster.config.ListPage;
 import dev.muster.config.change.DirectChanges;
+import dev.muster.config.change.ForcedUndo;
 import dev.muster.config.change.HarmRule;
 import dev.muster.config.change.ItemChange;
 import dev.muster.config.change.ItemEdits;
@@ -24,6 +25,7 @@ import dev.muster.service.Call;
 import dev.muster.service.Cursor;
 import dev.muster.service.Deleted;
 import dev.muster.service.NamespaceChecks;
+import dev.muster.service.ServiceOperation;
 import dev.muster.service.Versioned;
 import dev.muster.service.config.ItemKey;
 import dev.muster.service.config.VisibleApplications;
@@ -44,6 +46,7 @@ import io.smallrye.mutiny.Uni;
 import jakarta.inject.Singleton;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -190,6 +193,7 @@ public class HistoryService {
     return rollBack(
         call,
         namespace,
+        Point.ofRevision(revision - 1),
         rollback -> rollback.undo(revision),
         RollbackHarms.ofUndo(),
         "the state before revision " + revision,
@@ -214,6 +218,7 @@ public class HistoryService {
     return rollBack(
         call,
         namespace,
+        point,
         rollback -> rollback.to(point, application, withShared),
         RollbackHarms.toPoint(application),
         "the state at " + point,
@@ -234,6 +239,7 @@ public class HistoryService {
   private Uni<Versioned<Transfer>> rollBack(
       Call call,
       String namespace,
+      Point point,
       Function<Rollback, List<ItemChange>> target,
       HarmRule rule,
       String origin,
@@ -252,23 +258,26 @@ public class HistoryService {
                 : denial;
           }
         };
-    return call.perform(rollbackAction(options))
-        .requiringWithin(Verb.PUBLISH, items)
-        .requiringWithin(Verb.READ, items)
-        .run(() ->
-            submit(
-                call,
-                namespace,
-                state ->
-                    target.apply(
-                        new Rollback(
-                            state,
-                            namespace,
-                            authorizer,
-                            new VisibleApplications(call, state, namespace)::includes)),
-                rule,
-                origin,
-                options));
+    Function<State, List<ItemChange>> rollback =
+        state -> {
+          var applications = new VisibleApplications(call, state, namespace);
+          var found =
+              target.apply(new Rollback(state, namespace, authorizer, applications::includes));
+          if (options.isForced()) {
+            ForcedUndo.check(state, namespace, point, found);
+          }
+          return found;
+        };
+    ServiceOperation operation =
+        call.perform(rollbackAction(options))
+            .requiringWithin(Verb.PUBLISH, items)
+            .requiringWithin(Verb.READ, items);
+    if (options.isForced()) {
+      operation.requiring(Verb.ADMIN, Addresses.namespace(namespace));
+      call.recordAuditDetails(
+          operation.action(), "namespaces/" + namespace, Map.of("force", "true"));
+    }
+    return operation.run(() -> submit(call, namespace, rollback, rule, origin, options));
   }
 
   private static Action rollbackAction(ChangeOptions options) {

@@ -1,7 +1,9 @@
 package dev.muster.service.config.history;
 
+import static dev.muster.concurrent.Blocking.await;
+import static dev.muster.concurrent.Blocking.computeOnWorker;
+
 import dev.muster.config.ListPage;
-import dev.muster.config.application.Application;
 import dev.muster.config.application.ApplicationIndex;
 import dev.muster.config.change.CanaryDiffs;
 import dev.muster.config.change.ChangeTimeline;
@@ -22,9 +24,9 @@ import dev.muster.config.item.Content;
 import dev.muster.config.reason.Reason;
 import dev.muster.config.reason.ReasonKind;
 import dev.muster.config.rollout.Bake;
-import dev.muster.config.rollout.ChangeRollout;
 import dev.muster.config.rollout.Rollout;
 import dev.muster.config.rollout.Rollouts;
+import dev.muster.discovery.history.ServiceRecord;
 import dev.muster.error.ErrorCode;
 import dev.muster.error.MusterException;
 import dev.muster.service.Addresses;
@@ -36,13 +38,20 @@ import dev.muster.service.Versioned;
 import dev.muster.service.Visibility;
 import dev.muster.service.config.VisibleApplications;
 import dev.muster.service.namespace.NamespaceQueries;
+import dev.muster.service.timeline.EntryKind;
+import dev.muster.service.timeline.Timeline;
+import dev.muster.service.timeline.TimelineEntry;
+import dev.muster.service.watch.BlockingQueries;
 import dev.muster.service.watch.ReadOptions;
 import dev.muster.store.core.Node;
 import dev.muster.store.core.State;
+import dev.muster.store.namespace.NamespaceNodes;
+import dev.muster.subscription.ClusterSubscriptions;
+import dev.muster.subscription.ServiceConsumer;
+import dev.muster.subscription.SubscriptionListing;
 import io.smallrye.mutiny.Uni;
 import jakarta.inject.Singleton;
 import java.time.Instant;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -52,15 +61,20 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Lists the changes of a namespace or an application. */
+/** Shows a caller the {@link Timeline} of a namespace or an application, or only its changes. */
 @Singleton
 public class TimelineService {
   /** The items that one change lists. */
   private static final int ITEMS_MAX = 100;
 
   private final NamespaceQueries lists;
+  private final BlockingQueries queries;
+  private final ClusterSubscriptions subscriptions;
 
-  TimelineService(NamespaceQueries lists) {
+  TimelineService(
+      NamespaceQueries lists, BlockingQueries queries, ClusterSubscriptions subscriptions) {
+    this.queries = queries;
+    this.subscriptions = subscriptions;
     this.lists = lists;
   }
 
@@ -82,6 +96,7 @@ public class TimelineService {
       @Nullable String canaryAt,
       String origin,
       boolean rollback,
+      @Nullable Boolean forced,
       String outcome,
       boolean untried,
       @Nullable String why,
@@ -103,6 +118,85 @@ public class TimelineService {
       @Nullable String unified,
       @Nullable String whyNoDiff) {}
 
+  public record TimelineEventPage(
+      String namespace,
+      List<TimelineEvent> entries,
+      @Nullable String next,
+      @Nullable Boolean filtered) {}
+
+  /** An entry of any kind. */
+  public record TimelineEvent(
+      EntryKind kind,
+      @Nullable Long revision,
+      String at,
+      @Nullable String actor,
+      @Nullable String service,
+      String summary,
+      @Nullable String before,
+      @Nullable String after,
+      @Nullable String undo,
+      boolean mayUndo,
+      @Nullable TimelineChange change) {}
+
+  /** Lists the entries of all kinds. Only the nodes' memory knows who watches which service. */
+  public Uni<Versioned<TimelineEventPage>> listAll(
+      Call call,
+      String namespace,
+      TimelineFilter filter,
+      boolean diff,
+      Cursor cursor,
+      ReadOptions options) {
+    Timeline.Position start = position(cursor);
+    String app = filter.app;
+    return call.list(Addresses.namespace(NamespaceChecks.requireName(namespace)))
+        .runBlocking(() -> {
+          State state = await(queries.state(call, options));
+          NamespaceChecks.requireExists(state, namespace);
+          var consumers =
+              app == null
+                  ? null
+                  : await(subscriptions.consumers(NamespaceNodes.services(namespace)));
+          Visibility items = call.visibility(Addresses.configs(namespace));
+          Visibility services = call.visibility(Addresses.services(namespace));
+          return computeOnWorker(() -> {
+            var builder = new PageBuilder(call, state, namespace, items, diff);
+            Timeline timeline =
+                app == null || consumers == null
+                    ? Timeline.ofNamespace(state, namespace)
+                    : builder.timelineOf(app, consumers);
+            Timeline.Slice slice =
+                timeline
+                    .visibleTo(items, services)
+                    .between(filter.since, filter.until)
+                    .page(start, cursor.limit());
+            Timeline.Position next = slice.next();
+            var page =
+                new TimelineEventPage(
+                    namespace,
+                    builder.describeAll(slice.entries()),
+                    next == null
+                        ? null
+                        : cursor.next(next.belowRevision() + "/" + next.beforeMillis()),
+                    items.isFiltered() ? items.flag() : services.flag());
+            return Versioned.at(state.revision(), page).largeIf(true);
+          });
+        });
+  }
+
+  private static Timeline.Position position(Cursor cursor) {
+    if (cursor.after().isEmpty()) {
+      return Timeline.Position.START;
+    }
+    try {
+      String[] parts = cursor.after().split("/", 2);
+      return new Timeline.Position(
+          Long.parseLong(parts[0]), Long.parseLong(parts[parts.length - 1]));
+    } catch (NumberFormatException malformed) {
+      throw Cursor.invalid();
+    }
+  }
+
+  /** Lists or long-polls only the changes of items. */
   public Uni<Versioned<TimelinePage>> list(
       Call call,
       String namespace,
@@ -111,9 +205,7 @@ public class TimelineService {
       Cursor cursor,
       ReadOptions options) {
     NamespaceChecks.requireName(namespace);
-    if (!cursor.after().matches("\\d{0,18}")) {
-      throw Cursor.invalid();
-    }
+    long belowRevision = position(cursor).belowRevision();
     return call.list(Addresses.configs(namespace))
         .run(() ->
             lists.poll(
@@ -125,10 +217,11 @@ public class TimelineService {
                     Rollouts.path(namespace), ChangeRecord.path(namespace), Bake.path(namespace)),
                 (state, version, visibility) ->
                     new PageBuilder(call, state, namespace, visibility, diff)
-                        .build(filter, cursor)));
+                        .build(filter, belowRevision, cursor)));
   }
 
   private static final class PageBuilder {
+    private final Call call;
     private final State state;
     private final String namespace;
     private final Visibility visibility;
@@ -137,6 +230,7 @@ public class TimelineService {
     private int diffCharsLeft = RequestLimits.TRANSFER_DIFF_CHARS_MAX;
 
     PageBuilder(Call call, State state, String namespace, Visibility visibility, boolean diff) {
+      this.call = call;
       this.state = state;
       this.namespace = namespace;
       this.visibility = visibility;
@@ -144,7 +238,7 @@ public class TimelineService {
       this.showsDiffs = diff;
     }
 
-    TimelinePage build(TimelineFilter filter, Cursor cursor) {
+    TimelinePage build(TimelineFilter filter, long belowRevision, Cursor cursor) {
       Predicate<String> isListed = item -> visibility.includesItem(namespace, item);
       var timeline =
           new ChangeTimeline(
@@ -153,17 +247,8 @@ public class TimelineService {
               filter.app == null ? isListed : isListed.and(itemsOf(filter.app)::contains),
               filter.since,
               filter.until);
-      ListPage<Entry> page =
-          timeline.page(
-              cursor.after().isEmpty() ? Long.MAX_VALUE : Long.parseLong(cursor.after()),
-              cursor.limit());
-      Map<String, Set<String>> readers =
-          PlanReaders.of(
-              state,
-              namespace,
-              page.entries().stream()
-                  .flatMap(entry -> listedItems(entry).stream())
-                  .collect(Collectors.toSet()));
+      ListPage<Entry> page = timeline.page(belowRevision, cursor.limit());
+      Map<String, Set<String>> readers = readers(page.entries().stream());
       return new TimelinePage(
           namespace,
           page.entries().stream().map(entry -> describe(entry, readers)).toList(),
@@ -171,24 +256,47 @@ public class TimelineService {
           visibility.flag());
     }
 
-    /** Returns the items that an application reads, or would read if they existed. */
+    List<TimelineEvent> describeAll(List<TimelineEntry> entries) {
+      var readers = readers(entries.stream().flatMap(each -> Stream.ofNullable(each.change())));
+      return entries.stream()
+          .map(each ->
+              new TimelineEvent(
+                  each.kind(),
+                  each.revision() == 0 ? null : each.revision(),
+                  Instant.ofEpochMilli(each.millis()).toString(),
+                  each.actor().isEmpty() ? null : each.actor(),
+                  each.service(),
+                  each.summary(),
+                  each.before(),
+                  each.after(),
+                  each.undoCommand(namespace),
+                  each.undo() != null && each.undo().isAllowed(call, namespace),
+                  each.change() == null ? null : describe(each.change(), readers)))
+          .toList();
+    }
+
+    private Map<String, Set<String>> readers(Stream<Entry> changes) {
+      return PlanReaders.of(
+          state,
+          namespace,
+          changes.flatMap(entry -> listedItems(entry).stream()).collect(Collectors.toSet()));
+    }
+
+    /** An application without files still has a timeline if its service has a history. */
+    Timeline timelineOf(String application, SubscriptionListing<ServiceConsumer> consumers) {
+      boolean isService =
+          ServiceRecord.lastWritesMillis(state, namespace).containsKey(application)
+              && applications.includes(application);
+      Set<String> items =
+          isService ? Timeline.itemsOf(state, namespace, application) : itemsOf(application);
+      return Timeline.ofApplication(state, namespace, application, items, consumers);
+    }
+
+    /** Returns an application's items, or fails if the caller knows of no such application. */
     private Set<String> itemsOf(String application) {
-      Set<String> absent =
-          Releases.changedAfter(state, namespace, 0).collect(Collectors.toCollection(HashSet::new));
-      ChangeRollout.list(state, namespace).forEach(rollout -> absent.addAll(rollout.itemNames()));
-      ChangeRecord.newestFirst(state, namespace)
-          .filter(node -> !ChangeRecord.hasReleases(node))
-          .forEach(node -> absent.addAll(ChangeRecord.read(node).items()));
-      absent.removeIf(item -> Configs.find(state, namespace, item) != null);
-      Application known = ApplicationIndex.of(state, namespace).find(application);
-      Set<String> items = new HashSet<>(known == null ? List.of() : known.files());
-      PlanReaders.of(state, namespace, absent)
-          .forEach((item, readers) -> {
-            if (readers.contains(application)) {
-              items.add(item);
-            }
-          });
-      if ((known == null && items.isEmpty()) || !applications.includes(application)) {
+      Set<String> items = Timeline.itemsOf(state, namespace, application);
+      if ((items.isEmpty() && ApplicationIndex.of(state, namespace).find(application) == null)
+          || !applications.includes(application)) {
         throw new MusterException(
             ErrorCode.UNKNOWN_APPLICATION,
             "Namespace '%s' has no application '%s'.".formatted(namespace, application));
@@ -224,6 +332,7 @@ public class TimelineService {
           canaryMillis == null ? null : Instant.ofEpochMilli(canaryMillis).toString(),
           origin.kind().text(),
           entry.releases().values().stream().anyMatch(Release::isRollback),
+          record.forced() ? true : null,
           entry.outcome().text(),
           canary != null && canary.end() == ChangeRecord.End.UNTRIED,
           canary == null || canary.reason().isEmpty() || !seesAll

@@ -15,6 +15,7 @@ import dev.muster.config.change.request.Submission;
 import dev.muster.config.change.request.Submission.Outcome;
 import dev.muster.config.history.Origin;
 import dev.muster.config.item.Publication;
+import dev.muster.config.review.ChangeRule;
 import dev.muster.error.ErrorCode;
 import dev.muster.error.MusterException;
 import dev.muster.service.Call;
@@ -106,6 +107,8 @@ public class ChangeService {
             .withOrigin(origin)
             .withInitiator(new CallInitiator(call, write, state, namespace))
             .withRule(rule)
+            .withReviewStatus(
+                options.isForced() ? ChangeRule.ReviewStatus.FORCED : ChangeRule.ReviewStatus.NONE)
             .withEndsRollouts(write.endsRollouts())
             .withReveal(item -> SecretAccess.tryReveal(call, new ItemKey(namespace, item)));
     var route =
