@@ -3247,6 +3247,7 @@ components:
         revision:
           type: integer
           format: int64
+          description: A revision at which the undo has taken effect
         warnings:
           type: array
           items:

@@ -4708,7 +4708,10 @@ export interface components {
         /** @enum {string} */
         EntryKind: "change" | "deployment" | "outage" | "weights" | "drain" | "maintenance" | "settings" | "recovery" | "rules";
         EntryUndone: {
-            /** Format: int64 */
+            /**
+             * Format: int64
+             * @description A revision at which the undo has taken effect
+             */
             revision: number;
             /**
              * Format: int64

@@ -169,7 +169,8 @@ final class ClientTable {
             .filter(path -> path.startsWith(prefix))
             .map(path -> path.substring(prefix.length()));
     boolean knowsAll = untracked(Stream.of(Role.values()).filter(Role::isCaller).toList()) == 0;
-    return Stream.concat(names, knowsAll ? Stream.of() : Stream.of(SubscriptionRegistry.ALL_SERVICES))
+    return Stream.concat(
+            names, knowsAll ? Stream.of() : Stream.of(SubscriptionRegistry.ALL_SERVICES))
         .distinct()
         .toList();
   }

@@ -103,7 +103,8 @@ public final class DoctorCommand implements Callable<Integer> {
   private static String advice(Stream<JsonNode> problems) {
     Map<String, String> byRemedy = new LinkedHashMap<>();
     problems.forEach(at ->
-        byRemedy.merge(at.path("remedy").asText(), at.path("summary").asText() + " ", String::concat));
+        byRemedy.merge(
+            at.path("remedy").asText(), at.path("summary").asText() + " ", String::concat));
     StringJoiner advice = new StringJoiner(" ");
     byRemedy.forEach((remedy, summaries) -> advice.add(summaries + remedy));
     return advice.toString();
@@ -150,7 +151,8 @@ public final class DoctorCommand implements Callable<Integer> {
     for (JsonNode cause : problem.path("causes")) {
       String by = cause.has("actor") ? ", by " + cause.path("actor").asText() : "";
       String undo = cause.has("undo") ? ". Undo: " + cause.path("undo").asText() : "";
-      lines.add("- " + cause.path("at").asText() + " " + cause.path("summary").asText() + by + undo);
+      lines.add(
+          "- " + cause.path("at").asText() + " " + cause.path("summary").asText() + by + undo);
     }
     return lines.add(problem.path("remedy").asText()).toString();
   }

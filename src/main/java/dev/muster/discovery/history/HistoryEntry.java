@@ -107,7 +107,8 @@ public record HistoryEntry(
 
   /** Returns whether somebody has taken the instances out of traffic. */
   public boolean withdrawsInstances() {
-    return type.equals(LEFT) && List.of("maintenance", "drained", "offline", "weight").contains(cause);
+    return type.equals(LEFT)
+        && List.of("maintenance", "drained", "offline", "weight").contains(cause);
   }
 
   /** Returns whether the instances had fallen silent some time before the entry was made. */

@@ -83,7 +83,8 @@ public final class PublicCatalog {
 
     /**
      * Notes a question for a service that does not exist. If the service has crashed, the question
-     * shows that its outage has callers. Other names are not recorded, because anyone can send them.
+     * shows that its outage has callers. Other names are not recorded, because anyone can send
+     * them.
      */
     public void markMissed(String namespace, String text) {
       for (String name : CaseInsensitiveNames.find(ServiceRecord.folder(state, namespace), text)) {

@@ -89,7 +89,9 @@ final class Causes {
               problem.items()::contains,
               Point.ofRevision(revision - 1),
               Point.ofRevision(revision));
-      entries = new Timeline(changes, null, _ -> false).page(Timeline.Position.START, 1).entries().stream();
+      entries =
+          new Timeline(changes, null, _ -> false)
+              .page(Timeline.Position.START, 1).entries().stream();
     }
     return entries.map(entry -> new Cause(Role.SUSPECT, entry, entry.millis()));
   }

@@ -83,8 +83,11 @@ final class DataProblems {
       String detail = first.client() + ": " + first.detail();
       Finding problem = ProblemKind.CONFIG_REJECTED.at(rejection.namespace(), "", detail);
       var release = Releases.latest(state, rejection.namespace(), rejection.item());
-      found.add(problem.ofChange(List.of(rejection.item()), 0).affecting(rejection.applications())
-      .with(release == null ? null : Clues.proving(release.revision(), release.millis())));
+      found.add(
+          problem
+              .ofChange(List.of(rejection.item()), 0)
+              .affecting(rejection.applications())
+              .with(release == null ? null : Clues.proving(release.revision(), release.millis())));
     }
     return found;
   }

@@ -72,7 +72,9 @@ final class FailingApplications {
             ProblemKind.APPLICATION_FAILING
                 .at(key.namespace(), key.application(), describe(failing))
                 .ofChange(items, 0)
-                .with(Clues.ofFailure(failing.sinceMillis, failing.sinceMillis + TrafficLimits.STEP_MILLIS)));
+                .with(
+                    Clues.ofFailure(
+                        failing.sinceMillis, failing.sinceMillis + TrafficLimits.STEP_MILLIS)));
       }
     }
     return notices;

@@ -2,12 +2,8 @@ package dev.muster.service.problem;
 
 import static dev.muster.concurrent.Blocking.await;
 import static dev.muster.concurrent.Blocking.computeOnWorker;
-
 import static java.util.Objects.requireNonNull;
-import dev.muster.store.namespace.NamespaceNodes;
-import dev.muster.subscription.ServiceConsumer;
-import dev.muster.subscription.SubscriptionListing;
-import java.util.HashMap;
+
 import dev.muster.access.permission.Address;
 import dev.muster.access.permission.Verb;
 import dev.muster.concurrent.Scheduler;
@@ -22,13 +18,17 @@ import dev.muster.service.problem.ProblemView.ProblemList;
 import dev.muster.service.watch.BlockingQueries;
 import dev.muster.service.watch.ReadOptions;
 import dev.muster.store.core.State;
+import dev.muster.store.namespace.NamespaceNodes;
 import dev.muster.store.replicated.ReplicatedStore;
 import dev.muster.store.replicated.peer.ClusterNodes;
 import dev.muster.subscription.ClusterSubscriptions;
+import dev.muster.subscription.ServiceConsumer;
+import dev.muster.subscription.SubscriptionListing;
 import dev.muster.supervision.traffic.Traffic;
 import io.smallrye.mutiny.Uni;
 import jakarta.annotation.PreDestroy;
 import jakarta.inject.Singleton;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -115,7 +115,8 @@ public class ProblemService {
             .filter(each -> each.clues() != null && each.harm() != ProblemKind.Harm.NONE)
             .limit(EXPLAINED_MAX)
             .toList();
-    Map<String, CompletableFuture<SubscriptionListing<ServiceConsumer>>> consumers = new HashMap<>();
+    Map<String, CompletableFuture<SubscriptionListing<ServiceConsumer>>> consumers =
+        new HashMap<>();
     for (Finding each : explained) {
       if (!requireNonNull(each.clues()).isProof()) {
         consumers.computeIfAbsent(
@@ -128,7 +129,8 @@ public class ProblemService {
     for (Finding each : explained) {
       var listing = consumers.get(each.namespace());
       causes.put(
-          each, computeOnWorker(() -> Causes.find(state, each, () -> requireNonNull(listing).join())));
+          each,
+          computeOnWorker(() -> Causes.find(state, each, () -> requireNonNull(listing).join())));
     }
     return causes;
   }

@@ -9,11 +9,11 @@ import dev.muster.service.Addresses;
 import dev.muster.service.Call;
 import dev.muster.service.cluster.ClusterService;
 import dev.muster.service.config.VisibleApplications;
-import dev.muster.service.problem.ProblemKind.Scope;
-import dev.muster.store.core.State;
 import dev.muster.service.problem.Causes.Cause;
+import dev.muster.service.problem.ProblemKind.Scope;
 import dev.muster.service.timeline.EntryKind;
 import dev.muster.service.timeline.TimelineEntry;
+import dev.muster.store.core.State;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
@@ -46,7 +46,9 @@ public record ProblemView(Call call, State state) {
           .thenComparing(Finding::severity)
           .thenComparing(at -> at.kind().isOutage() ? ProblemKind.NO_HEALTHY_INSTANCE : at.kind())
           .thenComparingLong(at ->
-              at.kind().isOutage() && at.clues() != null ? at.clues().untilMillis() : Long.MAX_VALUE)
+              at.kind().isOutage() && at.clues() != null
+                  ? at.clues().untilMillis()
+                  : Long.MAX_VALUE)
           .thenComparing(Finding::kind);
 
   public record ProblemList(List<ListedProblem> problems, int total, List<ProblemCheck> checks) {}

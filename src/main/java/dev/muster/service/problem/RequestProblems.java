@@ -106,7 +106,10 @@ final class RequestProblems {
         String detail = "(revision " + suspect.release().revision() + "): " + failure;
         Finding problem =
             ProblemKind.REQUESTS_FAILING.at(key.namespace(), key.application(), detail);
-        found.add(problem.ofChange(suspect.parts.stream().map(Change::item).toList(), 0).with(suspect.clues));
+        found.add(
+            problem
+                .ofChange(suspect.parts.stream().map(Change::item).toList(), 0)
+                .with(suspect.clues));
       }
     }
     found.addAll(others.find(state, uptakes, suspects.keySet()));

@@ -114,7 +114,8 @@ final class ServiceProblems {
     String kept = counts.kept() > 0 ? " Protection still lists the silent instances." : "";
     if (outage != null) {
       HistoryEntry cause = outage.cause(counts);
-      String by = cause.withdrawsInstances() && !cause.actor().isEmpty() ? ", by " + cause.actor() : "";
+      String by =
+          cause.withdrawsInstances() && !cause.actor().isEmpty() ? ", by " + cause.actor() : "";
       return since(outage.sinceMillis()) + ": " + HistoryWording.reason(cause) + by + "." + kept;
     }
     Long lostMillis = health.lostMillis();

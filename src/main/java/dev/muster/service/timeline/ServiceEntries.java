@@ -1,7 +1,7 @@
 package dev.muster.service.timeline;
 
-import dev.muster.discovery.catalog.TrafficStatus;
 import dev.muster.discovery.catalog.ServiceSettings;
+import dev.muster.discovery.catalog.TrafficStatus;
 import dev.muster.discovery.history.HistoryEntry;
 import dev.muster.discovery.history.HistoryLimits;
 import dev.muster.discovery.history.HistoryWording;
@@ -227,7 +227,8 @@ public final class ServiceEntries {
     for (String id : event.instances().keySet()) {
       Node node = instance(id);
       if (node != null
-          && TrafficStatus.of(ServiceSettings.of(service), id, node).has(TrafficStatus.Reason.DRAINED)
+          && TrafficStatus.of(ServiceSettings.of(service), id, node)
+              .has(TrafficStatus.Reason.DRAINED)
           && isRecorded(node, event.revision())
           && later.stream()
               .allMatch(each -> each.isComplete() && !each.instances().containsKey(id))) {

@@ -1,6 +1,5 @@
 package dev.muster.cli.change;
 
-import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -8,12 +7,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.muster.cli.CliFixture;
 import dev.muster.cluster.Await;
-import dev.muster.protocol.rest.TokensOnly;
-import io.quarkus.test.junit.QuarkusTest;
-import io.quarkus.test.junit.TestProfile;
+import dev.muster.cluster.MusterProcess;
 import io.restassured.RestAssured;
 import io.restassured.specification.RequestSpecification;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -21,15 +17,12 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
-import org.eclipse.microprofile.config.inject.ConfigProperty;
-import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.io.TempDir;
-import dev.muster.cluster.MusterProcess;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /**
  * An on-call engineer without {@code admin} finds the cause of an outage of {@code orders}, which
@@ -126,7 +119,8 @@ class IncidentIT extends CliFixture {
 
   /** Waits until doctor's first line names payments and the cause, and returns its report. */
   private String doctor(String cause) {
-    Await.that("doctor names the cause first").atMost(Duration.ofSeconds(30))
+    Await.that("doctor names the cause first")
+        .atMost(Duration.ofSeconds(30))
         .untilAsserted(() -> {
           String first = runAs(onCall, 1, "doctor").out().lines().findFirst().orElse("");
           assertContains(namespace + "/payments", first);

@@ -6,9 +6,9 @@ import static dev.muster.protocol.dns.DnsFixture.withMetadata;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.muster.discovery.history.ServiceRecord;
 import dev.muster.discovery.instance.AgentOptions;
 import dev.muster.discovery.instance.Health;
-import dev.muster.discovery.history.ServiceRecord;
 import dev.muster.store.core.Bytes;
 import dev.muster.store.core.Change;
 import dev.muster.store.core.NodeLifetime;
@@ -189,10 +189,16 @@ class ConsulZoneTest {
             new Change.Put(records.child("Mailer"), Bytes.EMPTY, lost),
             new Change.Put(records.child("ledger"), Bytes.EMPTY, lost),
             new Change.Put(records.child("retired"), Bytes.EMPTY, Change.attributes(Map.of()))));
-    for (String name : List.of("mailer.shop.muster", "ledger.service.consul", "retired.shop.muster", "typo.service.consul")) {
+    for (String name :
+        List.of(
+            "mailer.shop.muster",
+            "ledger.service.consul",
+            "retired.shop.muster",
+            "typo.service.consul")) {
       assertTrue(resolve(name, "A").startsWith("NXDOMAIN"), name);
     }
-    var cluster = new ClusterSubscriptions(fixture.store, new MemoryPeers("local"), fixture.readers, () -> 0);
+    var cluster =
+        new ClusterSubscriptions(fixture.store, new MemoryPeers("local"), fixture.readers, () -> 0);
     assertEquals(
         List.of("ledger", "Mailer"),
         List.copyOf(cluster.calledServices(NamespaceNodes.services(DnsFixture.NAMESPACE)).join()));

@@ -41,13 +41,11 @@ final class DnsFixture implements AutoCloseable {
   static final String NAMESPACE = "shop";
 
   final LocalStore store = new LocalStore();
-  final SubscriptionRegistry readers = new SubscriptionRegistry(store, "n1", (state, item) -> 0, () -> 0);
+  final SubscriptionRegistry readers =
+      new SubscriptionRegistry(store, "n1", (state, item) -> 0, () -> 0);
   // Only waiting polls need Vert.x.
   final PublicCatalog catalog =
-      new PublicCatalog(
-          store,
-          new BlockingQueries(store, new WaitingCalls(), null),
-          readers);
+      new PublicCatalog(store, new BlockingQueries(store, new WaitingCalls(), null), readers);
   private final MemoryHeartbeats heartbeats = new MemoryHeartbeats();
   private final InstanceRegistry registry =
       new InstanceRegistry(

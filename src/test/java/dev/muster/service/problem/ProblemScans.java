@@ -3,19 +3,19 @@ package dev.muster.service.problem;
 import dev.muster.config.effective.EffectiveConfigs;
 import dev.muster.config.secret.MasterKeys;
 import dev.muster.config.secret.Secrets;
-import dev.muster.store.replicated.ReplicatedStore;
-import dev.muster.supervision.traffic.Traffic;
 import dev.muster.service.problem.ProblemView.ListedProblem;
 import dev.muster.store.core.State;
+import dev.muster.store.replicated.ReplicatedStore;
 import dev.muster.subscription.ServiceConsumer;
 import dev.muster.subscription.SubscriptionListing;
+import dev.muster.supervision.traffic.Traffic;
+import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
-import java.util.stream.Collectors;
-import java.util.List;
-import java.util.Map;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 
 /** Scans a store for the problems of quotas, services and changes, as one node does. */
 public final class ProblemScans {
@@ -60,22 +60,28 @@ public final class ProblemScans {
    *
    * @param consumers returns the clients of the services
    */
-  public Supplier<List<ListedProblem>> listed(Traffic traffic, Supplier<List<ServiceConsumer>> consumers) {
+  public Supplier<List<ListedProblem>> listed(
+      Traffic traffic, Supplier<List<ServiceConsumer>> consumers) {
     var requests = new RequestProblems(traffic, store.clock());
     return () -> {
       State state = store.local();
       List<ServiceConsumer> clients = consumers.get();
-      Set<String> called = clients.stream().flatMap(each -> each.services().stream()).collect(Collectors.toSet());
+      Set<String> called =
+          clients.stream().flatMap(each -> each.services().stream()).collect(Collectors.toSet());
       List<Finding> found = scan();
       found.addAll(requests.find(state));
       ProblemView view = ProblemTexts.view();
       List<Finding> visible =
-          view.select(new OutageCallers(_ -> CompletableFuture.completedFuture(called)).rate(state, found).join());
+          view.select(
+              new OutageCallers(_ -> CompletableFuture.completedFuture(called))
+                  .rate(state, found)
+                  .join());
       var listing = new SubscriptionListing<>(clients, clients.size(), 0, 0, new TreeSet<>());
       Map<Finding, List<Causes.Cause>> causes =
           visible.stream()
               .filter(each -> each.clues() != null)
-              .collect(Collectors.toMap(each -> each, each -> Causes.find(state, each, () -> listing)));
+              .collect(
+                  Collectors.toMap(each -> each, each -> Causes.find(state, each, () -> listing)));
       return view.list(visible, true, causes).problems();
     };
   }

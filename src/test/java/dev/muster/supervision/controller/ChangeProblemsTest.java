@@ -64,9 +64,7 @@ class ChangeProblemsTest {
     fleet.run(10_000);
     carts.forEach(pod -> fleet.setUnready(pod, true));
     fleet.run(5 * MINUTE);
-    assertEquals(
-        List.of("NO_HEALTHY_INSTANCE cart", "BAKE_FAILED cart.yml"),
-        scans.next());
+    assertEquals(List.of("NO_HEALTHY_INSTANCE cart", "BAKE_FAILED cart.yml"), scans.next());
     fleet.author.publish("cart.yml", Effect.GOOD);
     assertEquals(List.of("NO_HEALTHY_INSTANCE cart"), scans.next());
   }
