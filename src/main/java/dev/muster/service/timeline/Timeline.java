@@ -46,8 +46,19 @@ public record Timeline(
    * Where a page starts. Changes are ordered by revision. The other entries are ordered by time,
    * because not all of them have a revision.
    */
-  public record Position(long belowRevision, long beforeMillis) {
-    public static final Position START = new Position(Long.MAX_VALUE, Long.MAX_VALUE);
+  public record Position(long belowRevision, long otherMillis, long otherRevision) {
+    public static final Position START = new Position(Long.MAX_VALUE, Long.MAX_VALUE, 0);
+
+    private Position after(TimelineEntry entry) {
+      return entry.change() != null
+          ? new Position(entry.revision(), otherMillis, otherRevision)
+          : new Position(belowRevision, entry.millis(), entry.revision());
+    }
+
+    private boolean precedesOther(TimelineEntry entry) {
+      return entry.millis() < otherMillis
+          || (entry.millis() == otherMillis && entry.revision() < otherRevision);
+    }
   }
 
   /** Entries, and the start of the next page if there is one. */
@@ -126,16 +137,17 @@ public record Timeline(
     return between(new Point(millis - 1, true), null).page(Position.START, 1_000).entries;
   }
 
-  /** Returns a page. It exceeds the limit rather than separate the entries of one instant. */
+  /** Returns a page. It can exceed the limit by entries that have the time of its last one. */
   public Slice page(Position start, int limit) {
     var changeEntries = new ChangeEntries(changes.state(), changes.namespace());
     ListPage<ChangeTimeline.Entry> changePage = changes.page(start.belowRevision, limit);
     Deque<TimelineEntry> published =
         new ArrayDeque<>(changePage.entries().stream().map(changeEntries::of).toList());
-    Deque<TimelineEntry> others = new ArrayDeque<>(others(start.beforeMillis, limit));
+    Deque<TimelineEntry> others = new ArrayDeque<>(others(start, limit));
     List<TimelineEntry> entries = new ArrayList<>();
     Position next = start;
-    while (!published.isEmpty() || !others.isEmpty()) {
+    // A change that has not been read may be newer than the remaining other entries.
+    while (!published.isEmpty() || (!others.isEmpty() && !changePage.more())) {
       boolean isChange =
           others.isEmpty()
               || (!published.isEmpty()
@@ -146,10 +158,7 @@ public record Timeline(
         return new Slice(entries, next);
       }
       entries.add(entry);
-      next =
-          isChange
-              ? new Position(entry.revision(), next.beforeMillis)
-              : new Position(next.belowRevision, entry.millis());
+      next = next.after(entry);
     }
     return new Slice(entries, changePage.more() ? next : null);
   }
@@ -158,13 +167,13 @@ public record Timeline(
    * Returns the entries other than changes, newest first: enough to fill a page and to begin the
    * next. It reads the most recently written histories first, and leaves the rest undecoded.
    */
-  private List<TimelineEntry> others(long beforeMillis, int limit) {
+  private List<TimelineEntry> others(Position start, int limit) {
     State state = changes.state();
     String namespace = changes.namespace();
     NavigableMap<Long, List<TimelineEntry>> newest = new TreeMap<>(Comparator.reverseOrder());
     Consumer<TimelineEntry> add =
         entry -> {
-          if (entry.millis() < beforeMillis && isInPeriod(entry) && !isOthersDeployment(entry)) {
+          if (start.precedesOther(entry) && isInPeriod(entry) && !isOthersDeployment(entry)) {
             newest.computeIfAbsent(entry.millis(), first -> new ArrayList<>()).add(entry);
             if (newest.size() > limit + 1) {
               newest.pollLastEntry();

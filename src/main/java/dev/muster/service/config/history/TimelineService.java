@@ -174,13 +174,15 @@ public class TimelineService {
                 new TimelineEventPage(
                     namespace,
                     builder.describeAll(slice.entries()),
-                    next == null
-                        ? null
-                        : cursor.next(next.belowRevision() + "/" + next.beforeMillis()),
+                    next == null ? null : cursor.next(encode(next)),
                     items.isFiltered() ? items.flag() : services.flag());
             return Versioned.at(state.revision(), page).largeIf(true);
           });
         });
+  }
+
+  private static String encode(Timeline.Position at) {
+    return at.belowRevision() + "/" + at.otherMillis() + "/" + at.otherRevision();
   }
 
   private static Timeline.Position position(Cursor cursor) {
@@ -188,9 +190,11 @@ public class TimelineService {
       return Timeline.Position.START;
     }
     try {
-      String[] parts = cursor.after().split("/", 2);
-      return new Timeline.Position(
-          Long.parseLong(parts[0]), Long.parseLong(parts[parts.length - 1]));
+      long[] parts = Stream.of(cursor.after().split("/", -1)).mapToLong(Long::parseLong).toArray();
+      // The list of changes alone has only the first part.
+      return parts.length == 3
+          ? new Timeline.Position(parts[0], parts[1], parts[2])
+          : new Timeline.Position(parts[0], 0, 0);
     } catch (NumberFormatException malformed) {
       throw Cursor.invalid();
     }

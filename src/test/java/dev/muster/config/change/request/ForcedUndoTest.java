@@ -53,7 +53,7 @@ class ForcedUndoTest extends PipelineFixture {
     forceTo(second, null);
     assertRefused("exactly the latest", () -> forceTo(first, null));
     assertRefused("exactly the latest", () -> forceTo(second, "cart"));
-    publishItems(Map.of("other.yml", "a: 1"));
+    put("other.txt", "later");
     assertRefused("exactly the latest", () -> force(latest));
   }
 
