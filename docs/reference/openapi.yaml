@@ -3290,6 +3290,7 @@ components:
         revision:
           type: integer
           format: int64
+          description: A revision at which the undo has taken effect
         warnings:
           type: array
           items:
