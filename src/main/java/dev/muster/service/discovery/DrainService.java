@@ -180,7 +180,7 @@ public class DrainService {
             since,
             drain.revision(),
             progress,
-            since == null && isLastServing(store.local(), drain.key()) ? true : null,
+            (since == null && isLastServing(store.local(), drain.key())) ? true : null,
             since == null ? null : DownWarning.of(store.local(), drain.key().servicePath())));
   }
 }
