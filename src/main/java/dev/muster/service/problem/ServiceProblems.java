@@ -60,7 +60,7 @@ final class ServiceProblems {
       String detail = unhealthy + " instances are unhealthy" + reason() + ".";
       found.add(ProblemKind.INSTANCES_UNHEALTHY.at(namespace, path.name(), detail));
     }
-    return found;
+    return List.copyOf(found);
   }
 
   private Finding shortage(ProblemKind kind) {

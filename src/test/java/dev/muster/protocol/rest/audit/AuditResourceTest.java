@@ -220,9 +220,12 @@ class AuditResourceTest {
   @Test
   void truncatesFactsOfLargeRole() {
     String role = "access/roles/" + namespace + "-much";
-    String grant = "{\"verbs\":[\"read\"],\"on\":\"/namespaces/%d/configs/%s\"}";
+    String item = "ä".repeat(500);
     List<String> grants =
-        IntStream.range(0, 10).mapToObj(i -> grant.formatted(i, "ä".repeat(500))).toList();
+        IntStream.range(0, 10)
+            .mapToObj(i ->
+                "{\"verbs\":[\"read\"],\"on\":\"/namespaces/%d/configs/%s\"}".formatted(i, item))
+            .toList();
     as(admin)
         .contentType(ContentType.JSON)
         .body("{\"grants\":[" + String.join(",", grants) + "]}")
