@@ -278,7 +278,7 @@ class AdminCommandsTest extends CliFixture {
               Map.of(
                   "changes",
                   List.of(Map.of("item", "a.yaml", "content", "pool: 2\n", "owner", "web"))))
-          .post(api("/change-requests?author=ann"))
+          .post(api("/change-requests?author=ann&message=attempt-" + i))
           .then()
           .statusCode(201);
     }

@@ -81,7 +81,8 @@ public final class Barriers {
     return writer.run(
         key.path(),
         state -> {
-          Node raised = state.tree().find(raisedPath(key));
+          Node barrier = key.find(state);
+          Node raised = barrier == null ? null : barrier.child(RAISED);
           precondition.require("the raised barrier '" + key.name() + "'", raised);
           return raised == null
               ? new WriteDecision.Return<>(new Update(null, false, state.revision()))

@@ -83,7 +83,7 @@ class ChangeWaitTest extends CliFixture {
     assertContains("Started the canary of change request 1.", halted.out());
     assertContains("Change request 1 is at 50%. Next step: 100%", halted.err());
     assertContains("Change request 1 has halted.", halted.out());
-    assertContains("web-1   web.yaml  no pool", halted.out());
+    assertContains("web-1    web.yaml  no pool", halted.out());
     assertContains("has halted", ok("request", "show", "1").out());
     assertContains("rollout abort", exits(1, "request", "rollback", "1").err());
 

@@ -193,6 +193,10 @@ class ApolloAdapterTest {
   void notifiesWhenACanaryStartsAndEnds(String parameter, String target) throws Exception {
     put(ITEM, "a=stable");
     String canary = CONFIGS + "?ip=192.0.2.7&label=beta";
+    assertEquals("stable", get(canary).path("configurations.a"));
+    Await.until(
+        "a rollout can name the canary",
+        () -> given().get(api("reports/" + ITEM)).asString().contains("cart@192.0.2.7"));
     var started = poll(poll(-1).get());
     given()
         .queryParam(parameter, target)

@@ -182,6 +182,7 @@ class ConsulDiscoveryTest {
     IntStream.range(0, 40).forEach(i -> put(REGISTER, large.formatted(i)));
     assertTrue(ServiceView.at(store.local(), namespace, "web").isLarge());
     String query = path(HEALTH + "?passing&index=" + index(get(HEALTH)));
+    Await.until("earlier queries have ended", () -> waiting.count() == 0);
     var watchers = Stream.generate(() -> Http.getAsync(query)).limit(10).toList();
     Await.until("all queries wait", () -> waiting.count() == watchers.size());
 

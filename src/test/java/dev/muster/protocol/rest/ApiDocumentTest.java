@@ -120,7 +120,8 @@ class ApiDocumentTest {
             "testWebhook",
             "retryWebhook",
             "resendWebhookDelivery",
-            "takeItem");
+            "takeItem",
+            "undoTimelineEntry");
     for (Map<String, ?> operation : operations("put", "post", "patch")) {
       String id = (String) operation.get("operationId");
       assertEquals(!bodiless.contains(id), operation.containsKey("requestBody"), id);
@@ -322,7 +323,7 @@ class ApiDocumentTest {
           refs.contains("IF_MATCH")
               || refs.contains("FENCE")
               || RELEASE_OPERATIONS.contains(id)
-              || Set.of("acknowledgeItem", "proclaim").contains(id);
+              || Set.of("acknowledgeItem", "proclaim", "undoTimelineEntry").contains(id);
       assertEquals(conditional, statuses.contains("412"), id);
       assertEquals(refs.contains("LAST_EVENT_ID"), statuses.contains("410"), id);
       assertEquals(refs.contains("IF_NONE_MATCH"), statuses.contains("304"), id);
